@@ -147,7 +147,7 @@ void EnsembleActions::promptForCaption() {
     const QString reason = captionDisabledReason();
     if (!reason.isEmpty()) return emit m_context.live.noticePosted(reason);
 
-    // The history of a lesson in progress cannot be changed.
+    // Without branches, the history cannot be changed.
     if (m_context.live.branches().mode() != model::BranchState::Mode::Ready) m_playback.leaveHistory();
 
     auto* box = new QInputDialog(&m_window);

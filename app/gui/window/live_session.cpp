@@ -7,10 +7,8 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/common/temporary_directory.h"
-#include "app/model/run/branch_comparison.h"
 #include "engine/base/phrases.h"
 
-#include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/views/playback/playback_controller.h"
 #include "app/gui/window/main_window.h"
@@ -74,7 +72,7 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, MainW
     });
 
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
-    if (m_info.lesson) startLesson(*simulator);
+    if (m_info.lesson) m_lesson.emplace(m_handle, m_branches, m_live, *m_info.lesson, *simulator);
     connectBackendSignals();
     // Start the ensemble while the views are being built. This is safe because the ensemble's signals are queued.
     if (startMode == StartMode::Immediately) start();
@@ -82,7 +80,7 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, MainW
     window.showRun(m_info, {m_run, m_sink, m_live}, firstPage(startMode, previousPage));
     window.runViews().restorePanels();
     connectWindowSignals();
-    if (m_info.lesson) showFirstLessonPage(*simulator, previousPage);
+    if (m_lesson) m_lesson->setWindow(window);
 
     if (simulator) startSimulator(*simulator);
     if (!m_info.recordingFile.isEmpty()) m_window.runFiles().addRecentFile(m_info.recordingFile);
@@ -90,10 +88,11 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, MainW
 }
 
 QString LiveSession::firstPage(StartMode startMode, const QString& previousPage) const {
+    if (m_info.lesson) return u"learn"_s;
     if (m_info.logs) return u"debug"_s;
 
     // The Recipes view and the Debug tab stay open when a new ensemble with a leader replaces the run.
-    const bool keepsPage = m_run.index.traits().hasLeader && m_info.title.text.empty() && !m_info.lesson;
+    const bool keepsPage = m_run.index.traits().hasLeader && m_info.title.text.empty();
     if (keepsPage && (previousPage == u"recipes" || previousPage == u"debug")) return previousPage;
     return startMode == StartMode::OnDemand ? u"start"_s : u"explore"_s;
 }
@@ -144,61 +143,8 @@ void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulat
     updateBranchMode();
 }
 
-void LiveSession::startLesson(const backend::SimulatorBackendOptions& simulator) {
-    m_lesson.emplace(m_handle, m_live, *m_info.lesson, simulator);
-
-    connect(&*m_lesson, &LessonController::advanced, this, &LiveSession::updateBranchMode);
-    connect(&*m_lesson, &LessonController::advanced, this, [this] {
-        const LessonPage* page = m_info.lesson->page();
-        const auto rival = page ? page->rival : std::nullopt;
-        const model::BranchComparison* shown = m_live.branches().comparison();
-        if (rival && (!shown || shown->rival() != rival)) emit m_live.branches().rivalRequested(*rival);
-    });
-
-    connect(&*m_lesson, &LessonController::pauseRequested, this, [this](bool isPaused) {
-        if (m_live.speedSetting().paused != isPaused) m_window.playbackController().setPaused(isPaused);
-    });
-    connect(&*m_lesson, &LessonController::pageTurned, this, [this] {
-        if (m_info.lesson->lesson().hasGoal()) m_window.runViews().openLessonTab();
-    });
-
-    connect(&*m_lesson, &LessonController::restartRequested, this,
-            [this](const ScenarioFile& file) { m_window.runFiles().requestOpen(file); });
-}
-
-void LiveSession::showFirstLessonPage(const backend::SimulatorBackendOptions& simulator, const QString& previous) {
-    const Lesson& lesson = m_info.lesson->lesson();
-
-    if (simulator.attempt.isRetry() && (previous == u"explore" || previous == u"recipes"))
-        return m_window.openPage(previous);
-    if (simulator.attempt.kind == AttemptStart::Kind::NextPage)
-        emit m_live.noticePosted(MainWindow::tr("The lesson continues from its own solution of the previous step."));
-
-    const bool isRecap = simulator.lessonPage > lesson.pages.size();
-    const LessonPage& page = isRecap ? lesson.pages.back() : lesson.pages[simulator.lessonPage - 1];
-    if (!page.isExercise() || (isRecap && lesson.hasQuestion())) return m_window.frame().open(u"learn"_s);
-
-    openExercisePanel(*page.goalOptions);
-    connect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
-}
-
-void LiveSession::openExercisePanel(const TaskOptions& task) {
-    ui::PanelColumn& column = m_window.frame().panelColumn();
-    if (task.isManual) return column.open(u"events"_s);  // It lists the pending messages.
-
-    if (!m_run.index.settings().variant.disabledRules().empty()) column.open(u"rules"_s);
-}
-
-void LiveSession::showLockOfExercise() {
-    if (!m_run.index.liveState().recipes().recipeConfig(command::Recipe::Lock)) return;
-
-    disconnect(&m_run.index, &model::TraceIndex::updated, this, &LiveSession::showLockOfExercise);
-    m_run.viewState.setRecipesShown(true);
-}
-
 void LiveSession::updateBranchMode() {
-    const bool isAllowed = !m_isReplaying && (!m_lesson || m_lesson->isFinished());
-    m_live.branches().setMode(isAllowed ? model::BranchState::Mode::Ready : model::BranchState::Mode::Unavailable);
+    m_live.branches().setMode(m_isReplaying ? model::BranchState::Mode::Unavailable : model::BranchState::Mode::Ready);
 }
 
 LiveSession::~LiveSession() {
@@ -215,15 +161,13 @@ void LiveSession::showFailure(const Text& reason) {
 
 void LiveSession::connectBackendSignals() {
     backend::Backend& backend = m_handle.backend();
-    connect(
-        &backend, &backend::Backend::commandFinished, this,
-        [this](const trace::CommandPtr& command, bool ok, const Text& text) {
-            const QString message = translated(text);
-            if (command) m_live.reportCommandResult(*command, ok, message);
-            if (ok) return m_run.markModified();
-            const bool isOffTask = m_lesson && text.phrase == Phrase::CommandIsOffTask;
-            emit m_live.noticePosted(isOffTask ? m_lesson->offTaskHint() : MainWindow::tr("Failed: %1").arg(message));
-        });
+    connect(&backend, &backend::Backend::commandFinished, this,
+            [this](const trace::CommandPtr& command, bool ok, const Text& text) {
+                const QString message = translated(text);
+                if (command) m_live.reportCommandResult(*command, ok, message);
+                if (ok) return m_run.markModified();
+                emit m_live.noticePosted(MainWindow::tr("Failed: %1").arg(message));
+            });
     connect(&backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
         const bool isResponse = line.phrase == Phrase::ClientResponse;
         if (isResponse && m_live.branches().mode() == model::BranchState::Mode::Replaying) return;

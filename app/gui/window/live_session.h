@@ -54,12 +54,6 @@ public:
 private:
     void start();
     void startSimulator(const backend::SimulatorBackendOptions& simulator);
-    void startLesson(const backend::SimulatorBackendOptions& simulator);
-    /// Opens the tab of the page on which the lesson starts.
-    void showFirstLessonPage(const backend::SimulatorBackendOptions& simulator, const QString& previous);
-    void openExercisePanel(const TaskOptions& task);
-    /// Opens the Recipes view if the exercise turns out to have a lock.
-    void showLockOfExercise();
     QString firstPage(StartMode startMode, const QString& previousPage) const;
     /// Rewinds a saved run that the user has not changed, the first time that it is presented.
     void startPresentation();
@@ -67,7 +61,7 @@ private:
     void connectBackendSignals();
     void connectWindowSignals();
     void handleGoalReached(quint64 record);
-    /// Allows branches, unless a saved run is being replayed, or a lesson controls the run.
+    /// Allows branches, unless a saved run is being replayed.
     void updateBranchMode();
 
     backend::BackendHandle m_handle;

@@ -1,19 +1,12 @@
 #include "app/gui/window/open_request.h"
 
+#include "app/common/strings/to_qstring.h"
+#include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/window/rule_switch.h"
 
 namespace qs::window {
 
 namespace {
-
-/// A manual task starts paused, unless the student first answers a question or watches moves.
-bool startsInManualDelivery(const ScenarioFile& file) {
-    const std::vector<LessonPage> pages = scenario::lessonPages(file.scenario);
-    if (file.startPage > pages.size() || file.attempt.isWatched()) return false;
-
-    const LessonPage& page = pages[file.startPage - 1];
-    return page.goalOptions && page.goalOptions->isManual && (page.isExercise() || file.attempt.isRetry());
-}
 
 cluster::AnyBackendOptions resolveOptions(const OpenRequest& request, backend::SimulatorBackendOptions options) {
     if (const auto* cluster = std::get_if<ClusterRequest>(&request)) return cluster->backend;
@@ -57,12 +50,16 @@ backend::SimulatorBackendOptions withScenario(backend::SimulatorBackendOptions o
     if (options.lessonPage == 0) return options;
 
     options.wholeLesson = file.scenario;
+    if (options.attempt.ownCommands.empty())
+        options.attempt.ownCommands = tabs::savedOwnCommands(toQString(file.scenario.file), file.startPage);
     simulator::SimulatorConfig& config = options.scenario->config;
     for (const Rule rule : file.attempt.restoredRules)
         config = withRule(config, rule, true);
 
     options.speed = file.speed.value_or(options.speed);
-    if (startsInManualDelivery(file)) options.speed.paused = options.speed.manualDelivery = true;
+    const std::vector<LessonPage> pages = scenario::lessonPages(file.scenario);
+    if (file.startPage <= pages.size() && file.attempt.startsInManualDelivery(pages[file.startPage - 1]))
+        options.speed.paused = options.speed.manualDelivery = true;
     return options;
 }
 

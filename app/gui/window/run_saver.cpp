@@ -43,9 +43,9 @@ RunSaver::RunSaver(backend::BackendHandle& handle, HistoryFeed& feed, const Bran
 
 std::size_t RunSaver::shownLessonPage() const {
     const LessonState* lesson = m_window.lesson();
-    if (!lesson) return 0;
+    if (!lesson || lesson->isLeft()) return 0;
 
-    if (lesson->hasAttempt() && !m_window.runFiles().hasUnsaved()) return lesson->position().pageNumber;
+    if (lesson->hasAttempt()) return lesson->position().pageNumber;
     if (m_window.frame().currentTab().name != u"learn") return 0;
     if (lesson->position().stage != LessonPosition::Stage::Finished) return lesson->position().pageNumber;
 

@@ -48,14 +48,11 @@ QString openPanelKey(ui::WindowFrame& frame) {
     return frame.panelColumn().isAvailable(u"znodes"_s) ? u"window/panel"_s : u"window/panelWithoutTree"_s;
 }
 
-/// The banner must not answer the first question of a lesson. An exercise names the disabled rule itself.
+/// The banner must not answer the first question of a lesson.
 views::RuleBanner::Detail bannerDetailOf(const LessonState& lesson) {
     using enum views::RuleBanner::Detail;
     const LessonPosition& position = lesson.position();
     if (position.stage == LessonPosition::Stage::Finished) return Full;
-
-    const LessonPage& page = lesson.page() ? *lesson.page() : lesson.lesson().pages.front();
-    if (page.isExercise()) return Hidden;
 
     const bool isAtFirstQuestion = position.pageNumber == 1 && position.stage == LessonPosition::Stage::Question;
     return position.pageNumber == 0 || isAtFirstQuestion ? NameOnly : Full;
@@ -129,7 +126,8 @@ void RunViews::connectFiles() {
     if (const LessonState* lesson = m_info.lesson.get()) {
         m_files.setLessonInProgress(true);
         connect(lesson, &LessonState::changed, this, [this, lesson] {
-            m_files.setLessonInProgress(lesson->position().stage != LessonPosition::Stage::Finished);
+            const bool isFinished = lesson->position().stage == LessonPosition::Stage::Finished;
+            m_files.setLessonInProgress(!isFinished && !lesson->hasEverBeenLeft());
         });
         connect(lesson, &LessonState::changed, this, &RunViews::updateRuleBanners);
     }
@@ -198,9 +196,11 @@ void RunViews::addBars() {
     m_timeline->setClients(m_run.clients);
     m_timeline->setBranches(m_live.branches());
 
+    m_frame.setBars(captionBar, new views::TimeControls(m_context, *m_playback, *m_captions, m_timeline));
+
     auto* wholeHistory = new QWidget;
     ui::hbox(wholeHistory, {16, 0, 0, 0}, {new views::HistoryBar(m_run.index, m_run.viewState, wholeHistory)});
-    m_frame.setBars(captionBar, wholeHistory, new views::TimeControls(m_context, *m_playback, *m_captions, m_timeline));
+    m_frame.addBarAbovePlayer(wholeHistory);
 
     connect(m_captions, &views::CaptionController::noticeChanged, captionBar,
             [this] { m_frame.setNotice(m_captions->notice()); });
@@ -211,18 +211,6 @@ void RunViews::addTabs() {
     const tabs::RecipeHooks recipeHooks{
         .resume = [this] { m_playback->setPaused(false); },
         .fastForward = [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }};
-    const auto createLessonView = [this] { return tabs::createLessonStage(m_context, *m_writer, *m_proposing); };
-    tabs::LearnHooks learnHooks = makeLearnHooks(m_files, createLessonView, tabs::recipesView(m_context, recipeHooks));
-    learnHooks.openGuide = [this](const QString& link, const QString& search) {
-        m_window.showGuide().showSection(link, search.trimmed().section(u' ', 0, 0));
-    };
-    learnHooks.startWorkshop = [this](qsizetype workshop) { m_window.workshopPosition()->start(workshop); };
-    learnHooks.toggleRules = [this] { m_panels->toggleRules(); };
-    learnHooks.hurry = [this] { m_playback->hurry(); };
-    learnHooks.showExercise = [this] { m_frame.open(u"explore"_s); };
-    learnHooks.showLearnTab = [this] { m_frame.open(u"learn"_s); };
-    m_frame.addTab(tabs::learnTab(m_context, m_info.lesson.get(), learnHooks));
-
     tabs::ExploreExtras extras{.recipes = tabs::recipesView(m_context, recipeHooks)};
     extras.bar.addOptions = [this](QMenu& menu) {
         if (m_info.capabilities.canSaveRuns) m_branchActions->addOptionsTo(menu);
@@ -236,11 +224,9 @@ void RunViews::addTabs() {
         extras.bar.createConnectString = [this] {
             return new views::ConnectStringField(m_live, m_info.clientHost, u"exploreAddress"_s);
         };
-    if (m_info.lesson && m_info.lesson->lesson().hasGoal())
-        extras.createHeader = [this, learnHooks] {
-            return tabs::createExerciseHeader(m_context, *m_info.lesson, learnHooks);
-        };
-    m_frame.addTab(tabs::exploreTab(m_context, *m_writer, *m_proposing, extras));
+    const ui::Tab explore = tabs::exploreTab(m_context, *m_writer, *m_proposing, extras);
+    m_frame.addTab(explore);
+    addLearnTab(explore);
 
     connect(&m_run.viewState, &model::ViewState::recipeRequested, this, &RunViews::showAsRecipe);
     connect(&m_run.viewState, &model::ViewState::mainViewChanged, this, &RunViews::followPage);
@@ -249,8 +235,18 @@ void RunViews::addTabs() {
     connect(&m_frame, &ui::WindowFrame::tabOpened, m_captions, &views::CaptionController::dismissStaleNotice);
 }
 
-void RunViews::openLessonTab() {
-    m_frame.open(m_info.lesson->isAtExercise() ? u"explore"_s : u"learn"_s);
+/// The stage of a lesson is a second instance of the Explore tab's view.
+void RunViews::addLearnTab(const ui::Tab& explore) {
+    const auto createStage = [this, explore] { return tabs::createLessonStage(explore, m_run.viewState); };
+
+    tabs::LearnHooks hooks = makeLearnHooks(m_files, createStage);
+    hooks.openGuide = [this](const QString& link, const QString& search) {
+        m_window.showGuide().showSection(link, search);
+    };
+    hooks.startWorkshop = [this](qsizetype workshop) { m_window.workshopPosition()->start(workshop); };
+    hooks.toggleRules = [this] { m_panels->toggleRules(); };
+    hooks.hurry = [this] { m_playback->hurry(); };
+    m_frame.addTab(tabs::learnTab(m_context, m_info.lesson.get(), hooks));
 }
 
 void RunViews::followPage() {
@@ -260,7 +256,7 @@ void RunViews::followPage() {
     m_timeline->setShowLockHolders(page == u"recipes" || page == u"debug" || page == u"learn");
     m_playback->autoReplay().setAnimationVisible(page == u"explore");
     m_playback->autoReplay().setShowsFirstElection(m_info.isFreeRun);
-    m_playback->player().setFollowsLesson(m_info.lesson && (page == u"learn" || m_info.lesson->isAtExercise()));
+    m_playback->player().setFollowsLesson(m_info.lesson && page == u"learn");
     m_captions->setSuggestsFirstAction(page == u"explore" && m_info.isFreeRun);
     m_frame.setOverlaysAllowed(u"explore"_s, !m_run.viewState.areRecipesShown());
 

@@ -15,6 +15,7 @@
 namespace qs::ui {
 class CaptionBar;
 class WindowFrame;
+struct Tab;
 }  // namespace qs::ui
 
 namespace qs::views {
@@ -49,8 +50,6 @@ public:
     /// Appends a batch to the run.
     void appendBatch(const trace::Batch& batch);
     void applyUpdate(const HistoryUpdate& update);
-    /// Opens the Explore tab for an exercise, and otherwise the Learn tab. Requires: a lesson is being played.
-    void openLessonTab();
 
     /// These two functions keep the open panel and the state of the log in the settings.
     void savePanels();
@@ -68,6 +67,7 @@ private:
     ui::CaptionBar* makeCaptionBar();
     void addBars();
     void addTabs();
+    void addLearnTab(const ui::Tab& explore);
     void showAsRecipe(command::Recipe recipe, const std::string& path);
     /// Adapts the frame and the timeline to the current page.
     void followPage();

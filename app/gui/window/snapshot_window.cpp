@@ -31,7 +31,8 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
     };
     if (!played.pages.empty())
         info.lesson = std::make_shared<LessonState>(
-            Lesson{settings.scenarioPath, played.name, played.pages, played.recap}, AttemptStart{.usesSolution = true});
+            Lesson{settings.scenarioPath, played.name, played.pages, played.recap, played.question},
+            AttemptStart{.usesSolution = true});
 
     if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(model::BranchState::Mode::Ready);
 
@@ -48,7 +49,7 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
         info.lesson->setPosition({played.position.pageNumber, LessonPosition::Stage::Question});
         info.lesson->selectChoice(settings.studentAnswer);
         info.lesson->setPosition(played.position);
-        m_window->runViews().openLessonTab();
+        m_window->openPage(QStringLiteral("learn"));
         m_live.setSpeed({.currentSpeed = 0, .reason = {}});  // A lesson waits for the student.
     }
 

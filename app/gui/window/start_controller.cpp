@@ -100,8 +100,7 @@ private:
 
 }  // namespace
 
-tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
-                                const ui::ViewFactory& lockView) {
+tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView) {
     const auto list = [] {
         QList<tabs::LessonEntry> out;
         const QHash<QString, QString> keywords = searchKeywords();
@@ -135,7 +134,7 @@ tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>
         files.openScenarioFile(file, /*replay=*/false, static_cast<std::size_t>(page));
     };
 
-    tabs::LearnHooks out{list, open, makeView, lockView, {}};
+    tabs::LearnHooks out{list, open, makeView, {}};
     out.setUpState = [&files] { files.promptForGivenState(); };
     return out;
 }

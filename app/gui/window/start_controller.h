@@ -14,8 +14,7 @@ class RunFiles;
 /// Requires: `files` outlives the page.
 tabs::StartPage* makeStartPage(RunFiles& files, const std::function<void(const QString&)>& showCluster);
 /// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
-/// the run. `lockView` is passed through to LearnHooks.
-tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView,
-                                const ui::ViewFactory& lockView);
+/// the run.
+tabs::LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView);
 
 }  // namespace qs::window

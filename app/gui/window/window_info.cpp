@@ -66,10 +66,9 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     // The name of an exercise says which rule is off.
     if (!simulator.attempt.restoredRules.empty()) out.title = scenario.question;
 
-    Lesson lesson{toQString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario), scenario.recap};
-    AttemptStart attempt = simulator.attempt;
-    if (simulator.lessonPage > lesson.pages.size()) attempt.usesSolution = true;  // The run skips to the recap.
-    out.lesson = std::make_shared<LessonState>(std::move(lesson), std::move(attempt));
+    Lesson lesson{toQString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario), scenario.recap,
+                  scenario.question};
+    out.lesson = std::make_shared<LessonState>(std::move(lesson), simulator.attempt);
     return out;
 }
 

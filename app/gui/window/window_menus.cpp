@@ -140,7 +140,7 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
 
 void WindowMenus::addEditMenu(LessonState* lesson) {
     QMenu& menu = *m_frame.mainMenu().addMenu(tr("&Edit"));
-    if (lesson && lesson->lesson().hasGoal()) {
+    if (lesson) {
         QAction* undo = menu.addAction(tr("Und&o last move"), QKeySequence::Undo, lesson, &LessonState::undoMove);
         undo->setObjectName(u"undoMove"_s);
         m_runActions.addAction(undo);

@@ -71,14 +71,18 @@ void WindowFrame::addTab(const Tab& tab) {
     m_tabStrip->insertTab(index, tab.title, tr("%1 (Ctrl+%2)").arg(tab.title).arg(tab.shortcutDigit));
 }
 
-void WindowFrame::setBars(CaptionBar* captionBar, QWidget* upperBar, QWidget* player) {
+void WindowFrame::setBars(CaptionBar* captionBar, QWidget* player) {
     m_captionBar = captionBar;
     m_lowerBars = new QWidget(this);
     m_lowerBars->setAutoFillBackground(true);
-    vbox(m_lowerBars, NoMargins, {upperBar, player})->setSpacing(0);
+    vbox(m_lowerBars, NoMargins, {player})->setSpacing(0);
 
     auto* column = static_cast<QBoxLayout*>(layout());
     column->insertWidget(column->indexOf(m_body) + 1, m_captionBar);
+}
+
+void WindowFrame::addBarAbovePlayer(QWidget* bar) {
+    static_cast<QBoxLayout*>(m_lowerBars->layout())->insertWidget(0, bar);
 }
 
 void WindowFrame::clear() {

@@ -25,9 +25,10 @@ public:
 
     /// Inserts the tab in the order of Tab::shortcutDigit. Requires: no tab is open.
     void addTab(const Tab& tab);
-    /// Takes ownership of the widgets, which go below the view. `upperBar` can appear at any time, because above the
-    /// player it never moves a button away from the pointer. Requires: no tab is open.
-    void setBars(CaptionBar* captionBar, QWidget* upperBar, QWidget* player);
+    /// Takes ownership of both widgets, which go below the view. Requires: no tab is open.
+    void setBars(CaptionBar* captionBar, QWidget* player);
+    /// Adds a bar that can appear at any time. Above the player, it never moves a button away from the pointer.
+    void addBarAbovePlayer(QWidget* bar);
     /// Closes the current tab. Deletes the bars, the panels, and each tab without Tab::outlivesRun.
     void clear();
     void setCornerWidget(QWidget* corner);
@@ -87,7 +88,7 @@ private:
     FrameBody* m_body;
     CaptionBar* m_captionBar = nullptr;
     QWidget* m_footer = nullptr;
-    QWidget* m_lowerBars = nullptr;  ///< The player and the bar above it.
+    QWidget* m_lowerBars = nullptr;  ///< The player and the bars above it.
     QTimer m_revealTimer;            ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;
     QList<Tab> m_tabs;

@@ -51,7 +51,7 @@ void BranchActions::refresh() {
     } else if (isReady) {
         m_fork->setToolTip(tr("Branch from here: try something else, and keep the current run (Ctrl+B)"));
     } else {
-        m_fork->setToolTip(tr("Branches require the simulator, outside a lesson or exercise."));
+        m_fork->setToolTip(tr("Branches require the simulator."));
     }
 
     m_sideBySide->setEnabled(isReady && (m_branches.all().size() > 1 || m_branches.protocols().size() > 1));

@@ -884,7 +884,7 @@ private slots:
         LessonPage question;
         question.question.text = "What happens?";
         WindowInfo info;
-        info.lesson = std::make_shared<LessonState>(Lesson{u"lesson"_s, {}, {question, LessonPage()}});
+        info.lesson = std::make_shared<LessonState>(Lesson{u"lesson"_s, {}, {question}});
         test::OfflineWindow app(
             {.membership = Membership::ofSize(3, 0), .variant = ProtocolVariant::without({Rule::ZabCommitQuorum})},
             info);
@@ -895,9 +895,6 @@ private slots:
         info.lesson->setPosition({1, LessonPosition::Stage::Explanation});
         QVERIFY(banner.isVisible());
         QVERIFY(banner.text().startsWith(u"The rule \"Commit quorum\" is off. The leader commits"));
-
-        info.lesson->setPosition({2, LessonPosition::Stage::Task});
-        QVERIFY(banner.isHidden());
     }
 
     void savedLayoutIgnoresPresenterMode() {

@@ -118,7 +118,7 @@ private slots:
         QFETCH(QString, answer);
         StartWindow start;
         const LanguageManager languageManager(language);
-        LessonList list(makeLearnHooks(*start.files, {}, {}).listLessons());
+        LessonList list(makeLearnHooks(*start.files, {}).listLessons());
         test::child<QLineEdit>(list).setText(question);
 
         QStringList found;
@@ -129,7 +129,7 @@ private slots:
 
     void chaptersListEverythingAndHaveThumbnails() {
         StartWindow start;
-        LessonList list(makeLearnHooks(*start.files, {}, {}).listLessons());
+        LessonList list(makeLearnHooks(*start.files, {}).listLessons());
         auto& chapters = test::child<QListWidget>(list);
         qsizetype rowCount = 0;
         for (int chapter = 0; chapter < chapters.count(); ++chapter) {
