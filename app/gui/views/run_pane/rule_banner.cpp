@@ -54,7 +54,7 @@ void RuleBanner::refresh() {
     m_fullText = textAt(Detail::Full);
     setFont(ui::boldFont(ui::FontSize::Small));
     setWrappedText(textAt(m_detail));
-    setVisible(!m_fullText.isEmpty() && m_detail != Detail::Hidden);
+    setVisible(!m_fullText.isEmpty());
 }
 
 void RuleBanner::paintEvent(QPaintEvent* event) {

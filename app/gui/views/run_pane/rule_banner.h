@@ -11,7 +11,6 @@ class RuleBanner : public ui::WrappedLabel {
     Q_OBJECT
 public:
     enum class Detail {
-        Hidden,    ///< Something else shows the rule.
         NameOnly,  ///< A lesson is about to ask what the nodes do.
         Full,
     };
