@@ -17,12 +17,18 @@ namespace {
 /// Crashes the leader, or the highest-numbered running node if there is no leader.
 const command::Command CrashLeader = command::Kill{{command::NodeSelector::leader()}};
 
+/// A lesson has a second row, and both control the same writes.
+KeepWritingAction* sharedKeepWriting(const model::ViewContext& context, views::QuickWriteController& writer) {
+    auto* existing = writer.findChild<KeepWritingAction*>();
+    return existing ? existing : new KeepWritingAction(context, writer, &writer);
+}
+
 }  // namespace
 
 ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteController& writer, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_writer(writer),
-      m_keepWriting(new KeepWritingAction(context, writer, this)),
+      m_keepWriting(sharedKeepWriting(context, writer)),
       m_write(addLargeButton(ui::Icon::Write, u"largeWrite"_s, tr("Write"))),
       m_crash(addLargeButton(ui::Icon::Fault, u"largeCrash"_s,
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
