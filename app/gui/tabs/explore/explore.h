@@ -14,7 +14,6 @@ namespace qs::tabs {
 struct ExploreExtras {
     ui::ViewFactory recipes = {};
     ExploreBarParts bar = {};  ///< exploreTab() adds the buttons.
-};                             ///< Creates a widget between the bar and the view. Optional.
 };
 
 /// `writer` and `proposing` must outlive the tab.

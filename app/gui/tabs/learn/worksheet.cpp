@@ -6,10 +6,8 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/translation.h"
-#include "app/gui/tabs/learn/exercise_card.h"
 #include "app/gui/tabs/learn/lesson_panel.h"
 #include "app/gui/tabs/learn/move_text.h"
-#include "app/gui/tabs/learn/task_card.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/views/tally/tally_view.h"
@@ -118,7 +116,7 @@ Result<QStringList> drawQuestions(const scenario::Scenario& lesson, QList<QImage
 }
 
 QString headingHtml(const LessonPage& page) {
-    return page.isExercise() ? ExerciseCard::tr("Exercise: %1").arg(toHtml(page.task)) : toHtml(page.question);
+    return page.isExercise() ? LessonPanel::tr("Exercise: %1").arg(toHtml(page.task)) : toHtml(page.question);
 }
 
 QString questionHtml(const LessonPage& page, int number, const QString& diagram) {
@@ -127,14 +125,14 @@ QString questionHtml(const LessonPage& page, int number, const QString& diagram)
     out += diagram;
     if (page.isExercise()) {
         out += u"<p>%1</p>"_s.arg(describeAllowedMoves(*page.goalOptions).toHtmlEscaped());
-        out += u"<p>%1</p>"_s.arg(ExerciseCard::tr("Which moves reach the goal?")) + ruledLines(4);
+        out += u"<p>%1</p>"_s.arg(LessonPanel::tr("Which moves reach the goal?")) + ruledLines(4);
         return out + u"<p>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(2);
     }
 
     for (const LessonChoice& each : page.choices)
         out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(toHtml(each.label));
     out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(2);
-    if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(toHtml(page.task)));
+    if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(LessonPanel::tr("Try it: %1").arg(toHtml(page.task)));
     return out + u"<p>%1</p>"_s.arg(LessonPanel::tr("What happened?")) + ruledLines(2);
 }
 
