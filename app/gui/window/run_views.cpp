@@ -26,6 +26,7 @@
 #include "app/gui/views/tally/tally_view.h"
 #include "app/gui/views/timeline/history_bar.h"
 #include "app/gui/views/timeline/time_band.h"
+#include "app/gui/views/znodes/browser/stage_tree.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
 #include "app/gui/window/ensemble_actions.h"
 #include "app/gui/window/guide_panel.h"
@@ -236,7 +237,11 @@ void RunViews::addTabs() {
 }
 
 /// The stage of a lesson is a second instance of the Explore tab's view.
-void RunViews::addLearnTab(const ui::Tab& explore) {
+void RunViews::addLearnTab(ui::Tab explore) {
+    if (m_info.showsZnodeTree)
+        explore.createView = [this, createView = explore.createView] {
+            return views::withZnodeTree(createView(), m_run);
+        };
     const auto createStage = [this, explore] { return tabs::createLessonStage(explore, m_run.viewState); };
 
     tabs::LearnHooks hooks = makeLearnHooks(m_files, createStage);

@@ -67,7 +67,7 @@ private:
     ui::CaptionBar* makeCaptionBar();
     void addBars();
     void addTabs();
-    void addLearnTab(const ui::Tab& explore);
+    void addLearnTab(ui::Tab explore);
     void showAsRecipe(command::Recipe recipe, const std::string& path);
     /// Adapts the frame and the timeline to the current page.
     void followPage();

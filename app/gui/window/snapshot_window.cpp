@@ -33,6 +33,10 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
         info.lesson = std::make_shared<LessonState>(
             Lesson{settings.scenarioPath, played.name, played.pages, played.recap, played.question},
             AttemptStart{.usesSolution = true});
+    if (info.lesson) {
+        const auto file = backend::readScenario(settings.scenarioPath);
+        info.showsZnodeTree = file && asksForZnodeTree(file->view);
+    }
 
     if (capabilities.canSaveRuns && played.pages.empty()) m_live.branches().setMode(model::BranchState::Mode::Ready);
 

@@ -30,6 +30,10 @@ QString WindowInfo::backendSummary() const {
                                    : MainWindow::tr("Local cluster - %1").arg(clusterName);
 }
 
+bool asksForZnodeTree(const std::optional<scenario::SavedView>& view) {
+    return view && view->tab == "znodes";
+}
+
 WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     WindowInfo out;
     out.capabilities = cluster::capabilitiesOf(backendOptions);
@@ -62,6 +66,8 @@ WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions) {
     out.title = titleOf(scenario, simulator.isReplay);
     out.question = scenario.question;
     if (simulator.lessonPage == 0) return out;
+
+    out.showsZnodeTree = asksForZnodeTree(simulator.view);
 
     // The name of an exercise says which rule is off.
     if (!simulator.attempt.restoredRules.empty()) out.title = scenario.question;

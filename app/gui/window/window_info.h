@@ -21,11 +21,15 @@ struct WindowInfo {
     QString exposureWarning = {};                           ///< Set if other computers can connect.
     QString recordingFile = {};                             ///< The recording or trace file that is shown, if any.
     std::shared_ptr<const analysis::LogHistory> logs = {};  ///< The logs of servers that are shown, if any.
-    bool isFreeRun = false;  ///< True if the ensemble is live, and no scenario or saved run drives it.
+    bool isFreeRun = false;       ///< True if the ensemble is live, and no scenario or saved run drives it.
+    bool showsZnodeTree = false;  ///< True if the lesson asks for the tree beside its stage.
     backend::HistoryCopier history = {};
     /// Returns the backend type with its seed or name, such as "Simulator - seed 1", in the UI language.
     QString backendSummary() const;
 };
+
+/// Whether the view of a lesson is `view tab znodes`.
+bool asksForZnodeTree(const std::optional<scenario::SavedView>& view);
 
 WindowInfo windowInfoFor(const cluster::AnyBackendOptions& backendOptions);
 
