@@ -7,9 +7,11 @@
 #include <QTextTable>
 
 #include "app/common/strings/search_index.h"
+#include "app/common/strings/search_terms.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/style/tone.h"
+#include "app/gui/window/guide_sections.h"
 
 namespace qs::window {
 
@@ -117,12 +119,20 @@ void styleBlock(const QTextBlock& block, const Theme& theme) {
     QTextCursor(block).setBlockFormat(format);
 }
 
-}  // namespace
+/// Returns the block of the section that has the text `passage`, or `heading` if there is none.
+QTextBlock findPassage(const QTextBlock& heading, const QString& passage) {
+    const QString wanted = lettersOf(passage);
+    if (wanted.isEmpty()) return heading;
 
-QString anchorOf(const QString& heading) {
-    static const QRegularExpression punctuation(uR"([^\w\- ])"_s, QRegularExpression::UseUnicodePropertiesOption);
-    return heading.toLower().remove(punctuation).replace(u' ', u'-');
+    for (QTextBlock block = heading.next(); block.isValid() && block.blockFormat().headingLevel() == 0;
+         block = block.next()) {
+        // A stacked row has a line for each cell.
+        if (lettersOf(block.text().section(QChar::LineSeparator, 0, 0)) == wanted) return block;
+    }
+    return heading;
 }
+
+}  // namespace
 
 GuidePage::GuidePage() {
     setObjectName(u"guidePage"_s);
@@ -134,6 +144,8 @@ GuidePage::GuidePage() {
 
     connect(this, &QTextBrowser::anchorClicked, this, &GuidePage::openLink);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_anchor.clear(); });
+    // A long page is laid out in parts, and cannot be scrolled beyond the last one.
+    connect(verticalScrollBar(), &QScrollBar::rangeChanged, this, &GuidePage::scrollToAnchor, Qt::QueuedConnection);
     connect(this, &QTextBrowser::sourceChanged, this, [this] {
         m_anchor.clear();
         applyStyle();
@@ -145,11 +157,16 @@ void GuidePage::setPictureLoader(PictureLoader loader) {
 }
 
 void GuidePage::openLink(const QUrl& link) {
+    openPassage(link, {});
+}
+
+void GuidePage::openPassage(const QUrl& link, const QString& passage) {
     const QUrl page = source().resolved(link);
     if (page.scheme() != u"qrc"_s) return void(QDesktopServices::openUrl(page));
 
     setSource(page.adjusted(QUrl::RemoveFragment));
     m_anchor = page.fragment(QUrl::FullyDecoded);
+    m_passage = passage;
     moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(0);
     scrollToAnchor();
@@ -179,11 +196,13 @@ void GuidePage::scrollToAnchor() {
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
         if (block.blockFormat().headingLevel() == 0 || anchorOf(block.text()) != m_anchor) continue;
 
-        if (textCursor().position() < block.position()) setTextCursor(QTextCursor(block));
+        const QTextCursor passage(findPassage(block, m_passage));
+        if (textCursor().position() < block.position()) setTextCursor(passage);
 
         // A passage that would not be in the upper half replaces the heading at the top.
         int top = cursorRect(QTextCursor(block)).top() - GuideMargin;
-        if (cursorRect().top() - top > viewport()->height() / 2) top = cursorRect().top() - 3 * GuideMargin;
+        const int passageTop = cursorRect(passage).top();
+        if (passageTop - top > viewport()->height() / 2) top = passageTop - 3 * GuideMargin;
         verticalScrollBar()->setValue(verticalScrollBar()->value() + top);
         return;
     }

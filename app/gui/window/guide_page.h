@@ -7,9 +7,6 @@
 
 namespace qs::window {
 
-/// Returns the GitHub-style anchor for a heading: lowercase, with hyphens for spaces and no punctuation.
-QString anchorOf(const QString& heading);
-
 class GuidePage : public QTextBrowser {
 public:
     using PictureCallback = std::function<void(const QImage&)>;
@@ -22,8 +19,9 @@ public:
 
     /// Opens a page of the guide, and scrolls to the heading in the fragment. Other links open in another application.
     void openLink(const QUrl& link);
-    /// Scrolls to the heading of the last link, or to the text cursor if that is far below it.
-    void scrollToAnchor();
+    /// Like openLink(), but scrolls further if the paragraph or table cell with the text `passage` is far below the
+    /// heading. A passage outside that section is ignored.
+    void openPassage(const QUrl& link, const QString& passage);
     /// Highlights the words of the open page that a search for `question` matches.
     void markWords(const QString& question);
 
@@ -33,6 +31,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    void scrollToAnchor();
     void applyStyle();
     bool isNarrow() const;
     void fitToWidth();
@@ -40,7 +39,8 @@ private:
     void showPicture(const QString& name, const QImage& picture);
 
     bool m_stacksTables = false;  ///< The page was loaded for a width at which tables do not fit.
-    QString m_anchor;  ///< The heading that stays at the top while the layout changes, until the user scrolls.
+    QString m_anchor;   ///< The heading that stays at the top while the layout changes, until the user scrolls.
+    QString m_passage;  ///< The text in that section which stays in view. May be empty.
     ui::SingleShotTimer m_resizeTimer{this, &GuidePage::fitToWidth};
 };
 

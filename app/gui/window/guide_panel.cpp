@@ -1,16 +1,15 @@
 #include "app/gui/window/guide_panel.h"
 
-#include <QDir>
+#include <QFile>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QRegularExpression>
-#include <algorithm>
-#include <map>
 
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/icon_button.h"
 #include "app/gui/ui/widgets/search_field.h"
 #include "app/gui/window/guide_page.h"
+#include "app/gui/window/guide_sections.h"
 
 namespace qs::window {
 
@@ -23,15 +22,17 @@ constexpr int MinGuideWidth = 340;
 constexpr int GuideListWidth = 250;
 constexpr int MinWidthBesideList = 460;
 constexpr int GuideSearchHeight = 36;
-/// The notes of the workshops mention every subject, but explain how to do little.
-constexpr double WorkshopScoreFactor = 0.5;
 
-/// Chinese has no spaces, so it is cut anywhere.
-QString cutAtWord(const QString& text, qsizetype maxLength, const QString& ellipsis) {
-    if (text.size() <= maxLength) return text;
+/// Returns the start of the passage that matches, or else of the section.
+QString snippetOf(const tabs::EntrySearch::Result& result) {
+    constexpr qsizetype MaxLength = 120;
+    QString text = result.passage.isEmpty() ? result.entry.text.section(u'\n', 0, 0) : result.passage;
+    text.replace(u'\t', u" \u00b7 "_s);
+    if (text.size() <= MaxLength) return text;
 
-    const qsizetype space = text.lastIndexOf(u' ', maxLength);
-    return text.first(space > maxLength / 2 ? space : maxLength) + ellipsis;
+    // Chinese has no spaces, so it is cut anywhere.
+    const qsizetype space = text.lastIndexOf(u' ', MaxLength);
+    return text.first(space > MaxLength / 2 ? space : MaxLength) + u'\u2026';
 }
 
 }  // namespace
@@ -77,43 +78,25 @@ QString GuidePanel::directory() {
 }
 
 QList<tabs::LessonEntry> GuidePanel::sections() {
-    static const QRegularExpression linkTarget(uR"(\]\([^)]*\))"_s);
-    QList<tabs::LessonEntry> out;
-    for (const QFileInfo& page : QDir(directory()).entryInfoList()) {
-        QFile file(page.filePath());
-        if (page.baseName() == u"index" || !file.open(QIODevice::ReadOnly)) continue;
-
-        QString title;
-        bool isCode = false;
-        for (const QString& line : QString::fromUtf8(file.readAll()).remove(linkTarget).split(u'\n')) {
-            if (line.startsWith(u"```")) isCode = !isCode;
-            if (!isCode && line.startsWith(u'#')) {
-                const QString heading = line.section(u' ', 1).remove(u'`');
-                if (title.isEmpty()) title = heading;
-                out.append({heading, u'/' + page.fileName() + u'#' + anchorOf(heading), 0, u"guide"_s, {title}});
-            }
-            if (!title.isEmpty()) out.last().text += line + u'\n';
-        }
-    }
-    return out;
+    return readGuideSections(directory());
 }
 
 QString GuidePanel::pageName() const {
     return u'/' + m_page->source().fileName();
 }
 
-void GuidePanel::showSection(const QString& link, const QString& text) {
-    m_contents->setChecked(false);
-    m_page->openLink(QUrl(u"qrc%1%2"_s.arg(m_directory, link)));
+void GuidePanel::showSection(const QString& link, const QString& question) {
+    QString passage;
+    for (const tabs::EntrySearch::Result& result : findSections(question))
+        if (result.entry.filePath == link) passage = result.passage;
 
-    if (m_page->find(text)) m_page->moveCursor(QTextCursor::Right);  // Leaves no selection.
-    m_page->scrollToAnchor();
-    m_page->markWords(m_search->lineEdit().text());
+    m_contents->setChecked(false);
+    m_page->openPassage(QUrl(u"qrc%1%2"_s.arg(m_directory, link)), passage.section(u'\t', 0, 0));
+    m_page->markWords(question);
 }
 
 void GuidePanel::openSelectedEntry() {
-    const QString key = m_list->selectedKey();
-    if (m_list->currentRow() >= 0) showSection(key.section(u' ', 0, 0), key.section(u' ', 1));
+    if (m_list->currentRow() >= 0) showSection(m_list->selectedKey(), m_search->lineEdit().text());
 }
 
 /// The contents are the headings of the index page, and the first link of each item below them.
@@ -132,50 +115,32 @@ void GuidePanel::listContents() {
     m_list->select(pageName());
 }
 
-/// A passage is a paragraph, an item or a row of a table. Its key is the link of its section and its first words.
-void GuidePanel::indexPassages() {
-    constexpr qsizetype SnippetLength = 120;
-    constexpr qsizetype LeadLength = 24;
-    static const QRegularExpression boundary(uR"((?:^#.*)?\n(?:\n|\||- |\d+\. |```\w*)+)"_s);
-    static const QRegularExpression markup(uR"(!\[.*|[`*\[]|^\s*>|-{3,})"_s);
-    for (const tabs::LessonEntry& section : sections()) {
-        for (QString passage : section.text.split(boundary, Qt::SkipEmptyParts)) {
-            passage = passage.remove(markup).simplified();
-            if (passage.count(u'|') == passage.size()) continue;
+QList<tabs::EntrySearch::Result> GuidePanel::findSections(const QString& question) {
+    if (question.isEmpty()) return {};
 
-            const QString page = section.terms.first();
-            const QString lead = cutAtWord(passage.section(u'|', 0, 0).trimmed(), LeadLength, {});
-            // The name of the file is the main topic of a page, for which its first passage stands.
-            const QString file = section.filePath.section(u'.', 0, 0);
-            const bool isFirst = m_passages.isEmpty() || !m_passages.last().key.startsWith(file + u'.');
-            m_index.add(isFirst ? file + u' ' + page : QString(), section.question + u' ' + page, passage);
-            m_passages.append({.title = page == section.question ? page : tr("%1: %2").arg(page, section.question),
-                               .key = section.filePath + u' ' + lead,
-                               .summary = cutAtWord(passage.split(u'|', Qt::SkipEmptyParts).join(u'\u00b7'),
-                                                    SnippetLength, u"\u2026"_s)});
-        }
+    if (m_index.isEmpty()) {
+        for (const tabs::LessonEntry& section : readGuideSections(m_directory))
+            m_index.add(section, section.terms.first());
     }
+    return m_index.find(question);
 }
 
 void GuidePanel::search(const QString& question) {
-    constexpr qsizetype MaxResults = 12;
     m_contents->setChecked(true);
     m_page->markWords({});
     if (question.trimmed().isEmpty()) return listContents();
-    if (m_index.isEmpty()) indexPassages();
 
-    std::multimap<double, ui::MasterList::Entry, std::greater<>> ranked;
-    for (qsizetype i = 0; const double score : m_index.scores(question)) {
-        const ui::MasterList::Entry& passage = m_passages[i++];
-        const double factor = passage.key.startsWith(u"/workshops.md") ? WorkshopScoreFactor : 1;
-        if (score > 0) ranked.emplace(factor * score, passage);
-    }
+    const QList<tabs::EntrySearch::Result> results = findSections(question);
+    QString heading = tr("Search results");
+    if (!results.value(0).isAboutQuestion) heading = tr("No section fits. These only have some of the words.");
+    if (results.isEmpty()) heading = tr("No section fits. Try other words.");
 
-    QList<ui::MasterList::Entry> entries{
-        {.title = ranked.empty() ? tr("No section has these words.") : tr("Search results"), .isHeading = true}};
-    for (const auto& [score, entry] : ranked) {
-        const bool isSectionListed = std::ranges::contains(entries, entry.title, &ui::MasterList::Entry::title);
-        if (entries.size() <= MaxResults && !isSectionListed) entries << entry;
+    QList<ui::MasterList::Entry> entries{{.title = heading, .isHeading = true}};
+    for (const tabs::EntrySearch::Result& result : results) {
+        const QString& page = result.entry.terms.first();
+        entries.append({.title = page == result.entry.question ? page : tr("%1: %2").arg(page, result.entry.question),
+                        .key = result.entry.filePath,
+                        .summary = snippetOf(result)});
     }
     m_list->setEntries(entries);
     m_list->select(entries.value(1).key);

@@ -4,8 +4,7 @@
 
 #include <QWidget>
 
-#include "app/common/strings/search_index.h"
-#include "app/gui/tabs/learn/lesson_row.h"
+#include "app/gui/tabs/learn/entry_search.h"
 #include "app/gui/ui/widgets/master_list.h"
 
 class QToolButton;
@@ -29,8 +28,9 @@ public:
     static QString directory();
     static QList<tabs::LessonEntry> sections();
 
-    /// Opens one of sections() or a page, and scrolls to the next occurrence of `text`.
-    void showSection(const QString& link, const QString& text = {});
+    /// Opens one of sections() or a page, and marks the words of `question`. If a passage of the section answers it,
+    /// scrolls far enough to show that passage.
+    void showSection(const QString& link, const QString& question = {});
     /// Returns the path of the open page in directory(), such as "/raft.md". It is the same in every language.
     QString pageName() const;
     bool hasCurrentLanguage() const { return m_directory == directory(); }
@@ -40,14 +40,13 @@ protected:
 
 private:
     void listContents();
-    void indexPassages();
+    QList<tabs::EntrySearch::Result> findSections(const QString& question);
     void search(const QString& question);
     void openSelectedEntry();
     void arrange();
 
     const QString m_directory = directory();
-    SearchIndex m_index;
-    QList<ui::MasterList::Entry> m_passages;  ///< The documents of the index.
+    tabs::EntrySearch m_index;  ///< Filled by the first search.
     ui::SearchField* m_search;
     QToolButton* m_contents;  ///< Checked while the list replaces the page.
     ui::MasterList* m_list;

@@ -4,6 +4,7 @@
 #include <QShortcut>
 #include <algorithm>
 
+#include "app/common/strings/search_terms.h"
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/scenario_thumbnail.h"
 #include "app/gui/ui/style/fonts.h"
@@ -21,11 +22,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ThumbnailWidth = 224;  ///< In pixels at a font scale of 1.
-constexpr qsizetype MaxSearchResults = 12;
-/// A result is dropped if its score is below this share of the best one.
-constexpr double MinScoreShare = 0.3;
-/// Most sections of the guide are about the product, so a lesson that matches nearly as well is the better answer.
-constexpr double GuideScoreFactor = 0.75;
 
 /// The heading of a chapter in order.txt.
 struct ChapterHeading {
@@ -74,6 +70,13 @@ ChapterHeading headingOf(const QString& chapter) {
     if (chapter == u"workshops")
         return {LessonList::tr("Workshops"), LessonList::tr("Timed agendas for trainers, with notes and answers.")};
     return {chapter};
+}
+
+QString summaryOfResults(const QString& question, const QList<EntrySearch::Result>& results) {
+    if (results.value(0).isAboutQuestion) return LessonList::tr("The best match is first. Press Enter to open it.");
+    if (!results.isEmpty()) return LessonList::tr("Nothing fits your question. These only have some of its words.");
+    if (searchTermsOf(question).isEmpty()) return LessonList::tr("Add the subject of your question.");
+    return LessonList::tr("Nothing fits your question. Try other words, or open a chapter.");
 }
 
 QString actionTextFor(const LessonEntry& next, qsizetype number) {
@@ -196,27 +199,22 @@ void LessonList::showResults(const QString& question) {
     m_chapterList->setFocusPolicy(Qt::NoFocus);  // With the focus, it would select a chapter, and so end the search.
     if (m_index.isEmpty()) {
         for (const LessonEntry& each : m_lessons)
-            m_index.add(each.question, (each.terms + QStringList{each.keywords}).join(u' '),
-                        headingOf(each.chapter).title + u' ' + each.text);
+            m_index.add(each, each.isInGuide() ? each.terms.value(0) : headingOf(each.chapter).title);
     }
 
-    const std::vector<double> scores = m_index.scores(question);
-    std::multimap<double, LessonEntry, std::greater<>> ranked;
-    for (std::size_t i = 0; const LessonEntry& each : m_lessons)
-        if (const double score = scores[i++]; score > 0)
-            ranked.emplace(each.isInGuide() ? GuideScoreFactor * score : score, each);
-
+    const QList<EntrySearch::Result> results = m_index.find(question);
     QList<LessonEntry> found;
-    for (const auto& [score, entry] : ranked)
-        if (found.size() < MaxSearchResults && score >= MinScoreShare * ranked.begin()->first) found << entry;
+    for (const EntrySearch::Result& result : results) {
+        found << result.entry;
+        // The title of a table's section does not say which of its rows matches.
+        if (result.entry.isInGuide() && result.passage.contains(u'\t'))
+            found.last().question = tr("%1: %2").arg(result.entry.question, result.passage.section(u'\t', 0, 0));
+    }
 
-    QString summary = tr("The best match is first. Press Enter to open it.");
-    if (found.isEmpty()) summary = tr("No lesson, demo or guide section has these words.");
-    if (searchTermsOf(question).isEmpty()) summary = tr("Add the subject of your question.");
-    m_header->setTexts(tr("Search results"), summary);
+    m_header->setTexts(tr("Search results"), summaryOfResults(question, results));
     m_header->setPicture(nullptr);
     m_action->hide();
-    showRows(found, false, found.isEmpty() ? -1 : 0);
+    showRows(found, false, results.value(0).isAboutQuestion ? 0 : -1);
 }
 
 void LessonList::showRows(const QList<LessonEntry>& lessons, bool isNumbered, qsizetype next) {

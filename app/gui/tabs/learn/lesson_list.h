@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "app/common/lesson_state.h"
-#include "app/common/strings/search_index.h"
+#include "app/gui/tabs/learn/entry_search.h"
 #include "app/gui/tabs/learn/lesson_row.h"
 #include "app/gui/ui/widgets/searchable.h"
 
@@ -54,7 +54,7 @@ private:
     QString m_lastFile;      ///< The lesson that was opened last.
     QStringList m_chapters;
     int m_chapter = 0;  ///< The one that is shown while the search field is empty.
-    SearchIndex m_index;
+    EntrySearch m_index;
     QList<LessonRow*> m_rows;
     qsizetype m_nextRow = -1;
 
