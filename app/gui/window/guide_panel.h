@@ -33,7 +33,6 @@ public:
     void showSection(const QString& link, const QString& question = {});
     /// Returns the path of the open page in directory(), such as "/raft.md". It is the same in every language.
     QString pageName() const;
-    bool hasCurrentLanguage() const { return m_directory == directory(); }
 
 protected:
     bool event(QEvent* event) override;

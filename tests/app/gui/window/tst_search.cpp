@@ -81,7 +81,7 @@ struct Searcher : test::FileMenu {
     ui::MasterList& guideList() { return static_cast<ui::MasterList&>(test::child<QListWidget>(guide, "guideList")); }
 
     const LanguageManager language;
-    const QList<LessonEntry> entries = makeLearnHooks(*files, {}, {}).listLessons();
+    const QList<LessonEntry> entries = makeLearnHooks(*files, {}).listLessons();
     LessonList list{entries};
     GuidePanel guide;
 };
