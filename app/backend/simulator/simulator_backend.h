@@ -66,6 +66,8 @@ public:
     void reportStatus() override;
     /// Executes the equivalent of a command that another run has executed in the state `pattern`.
     void repeat(const command::Command& command, trace::CommandSource source, const FaultPattern& pattern);
+    /// Returns the current run, or null before start(). Another thread may use it only while the backend's is idle.
+    SimulatorRun* run() { return m_parts.run ? &*m_parts.run : nullptr; }
 
     void setSpeed(const SpeedSettings& speed) override;
     void setTempo(double tempo) override;
