@@ -206,9 +206,19 @@ qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONME
 qs_add_test(unsaved_edits_long "app;slow" test_app_gui_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
+# The walker uses the real window at random. It starts real processes with the programs in its own directory.
+file(GLOB walker_sources CONFIGURE_DEPENDS walker/*.cpp)
+qs_test_program(walker ${walker_sources} LIBRARIES app_gui_window)
+qs_use_precompiled(walker app_test)
+set_target_properties(walker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+                                        UNITY_BUILD_BATCH_SIZE 5)
+qs_add_test(walker_free_runs app $<TARGET_FILE:walker> --kinds ensemble,store,given --seeds 1-24)
+qs_add_test(walker_processes "app;full" $<TARGET_FILE:walker> --kinds processes --seeds 1-3 --no-shrink)
+
 foreach(directory tidy sim scenarios interop gallery web)
   add_subdirectory(${directory})
 endforeach()
+add_dependencies(prepare_walker_processes headless_programs)
 add_subdirectory(fuzz)
 if(QS_BENCH)
   add_subdirectory(bench)
