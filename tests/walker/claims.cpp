@@ -108,7 +108,8 @@ bool holds(const model::Caption& caption, const model::TraceIndex& index, const 
     const auto hasFault = [&](FaultKind kind) {
         return std::ranges::contains(simulator.faults(), kind, &qs::Fault::kind);
     };
-    const bool leads = simulator.role(node) == trace::Role::Leading;
+    if (node && !simulator.membership().allMembers().contains(node)) return caption.is<MembershipStep>();
+    const bool leads = node && simulator.role(node) == trace::Role::Leading;
 
     const overload claims{
         [&](const OneOf<Killed, DiskCrash> auto&) { return !simulator.isAlive(node); },

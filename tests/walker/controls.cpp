@@ -31,7 +31,11 @@ constexpr int MainWeight = 200;
 /// The controls that reach beyond the window, and the tabs whose runs have their own threads or processes.
 const QRegularExpression OutsideControls(
     uR"(^\S+ (Compare|Debug|Clusters|Quit|New window|Guide|Settings|Open recent|Export|Connect to|Real processes)|)"
-    uR"([Cc]luster|[Ww]orkshop|newExternal|newPort|External clients|client port|^button Why\?)"_s);
+    uR"([Cc]luster(?! *\?)|[Ww]orkshop|newExternal|newPort|External clients|client port|^button Why\?)"_s);
+/// The object names of such buttons, whose labels are ambiguous.
+const QRegularExpression OutsideButtons(u"^start(Servers|FaultTest|Connect|Continue)"_s);
+/// The dialogs behind such controls. If another way leads to one, the walker can only close it.
+const QRegularExpression OutsideDialogs(u"Connect|Cluster|Export|Settings|FaultTest|Guide|Workshop"_s);
 const QRegularExpression ReplacingControls(
     uR"(^\S+ (Start$|Learn$|Simulated|New (sim|ens)|Open)|protocolChooser|nodeCount|[Ee]xercise|Break it)"_s);
 
@@ -84,7 +88,8 @@ public:
 
     std::vector<Control> find(const QWidget& window) && {
         if (auto* menu = qobject_cast<QMenu*>(&m_front)) addItems(*menu);
-        for (QWidget* widget : m_front.findChildren<QWidget*>())
+        const bool isOutside = QString::fromLatin1(m_front.metaObject()->className()).contains(OutsideDialogs);
+        for (QWidget* widget : isOutside ? QList<QWidget*>() : m_front.findChildren<QWidget*>())
             if (widget->isVisible() && widget->isEnabled() && widget->window() == &m_front) addWidget(*widget);
 
         if (&m_front == window.window()) {
@@ -151,7 +156,8 @@ private:
 
         // The label of such a button is the current choice, which is no name for it.
         const bool isChooser = hasMenu && !isLarge && !button.objectName().isEmpty();
-        const QString name = label.isEmpty() || isChooser ? nameOf(button) : label;
+        const bool isOutside = button.objectName().contains(OutsideButtons);
+        const QString name = label.isEmpty() || isChooser || isOutside ? nameOf(button) : label;
         const Qt::Key key = qobject_cast<QDialog*>(&m_front) ? Qt::Key_Space : Qt::Key_Return;
         Control& control = addPress(u"button "_s + name, weight, button, button.rect().center(), key);
         control.label = label;
@@ -293,7 +299,7 @@ std::vector<Control> controlsOf(QWidget& window, bool keepsEnsemble, QSet<QStrin
     std::vector<Control> out = ControlFinder(front).find(window);
 
     std::erase_if(out, [&](const Control& control) {
-        const bool isOutside = control.name.contains(OutsideControls);
+        const bool isOutside = control.name.contains(OutsideControls) || control.name.section(u' ', 1).contains(OutsideButtons);
         if (isOutside) excluded.insert(control.name);
         return isOutside || (keepsEnsemble && control.name.contains(ReplacingControls));
     });

@@ -62,7 +62,8 @@ QString randomGivenState(Rng& rng) {
 }
 
 Result<scenario::Scenario> parseStart(QString start) {
-    return scenario::parse(start.replace(u"; "_s, u"\n"_s).toStdString() + "\n", {});
+    // A scenario needs a step, although only its ensemble is used.
+    return scenario::parse(start.replace(u"; "_s, u"\n"_s).toStdString() + "\nwait 1s\n", {});
 }
 
 QString randomLessonPage(Rng& rng, bool isExercise) {
