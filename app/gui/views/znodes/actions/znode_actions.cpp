@@ -63,14 +63,15 @@ void ZnodeActions::makeWatchMenu() {
 
     int number = 0;
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
-        QAction* action = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
-                                                [this, kind] { m_client.send(model::watchRequest(m_path, kind)); });
+        QAction* action =
+            m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(model::watchTypeText(kind)), this,
+                                  [this, kind] { m_client.send(model::watchRequest(watchPath(), kind)); });
         action->setToolTip(model::GuiClient::requestPreviewText(model::watchRequest("PATH", kind)));
     }
 
     m_watchMenu.addSeparator();
-    QAction* stop =
-        m_watchMenu.addAction(tr("&Stop watching"), this, [this] { m_client.send(model::unwatchRequest(m_path)); });
+    QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this,
+                                          [this] { m_client.send(model::unwatchRequest(watchPath())); });
     stop->setToolTip(model::GuiClient::requestPreviewText(model::unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
@@ -91,6 +92,11 @@ bool ZnodeActions::canDelete() const {
     return !m_paths.empty() && std::ranges::all_of(m_paths, [this](const std::string& path) {
         return path != "/" && !model::isReservedPath(path) && m_tree().find(path);
     });
+}
+
+const std::string& ZnodeActions::watchPath() const {
+    const bool usesDefault = m_paths.empty() && !m_defaultWatchPath.empty() && m_tree().find(m_defaultWatchPath);
+    return usesDefault ? m_defaultWatchPath : m_path;
 }
 
 void ZnodeActions::setSaveEnabled(bool savable) {
@@ -126,7 +132,7 @@ void ZnodeActions::refresh() {
                       hasWatches ? tr("Set a watch to be notified of changes") : m_noWatchesReason);
     updateWriteAction(m_delete, canDelete(), tr("Delete (Del): %1").arg(preview(model::deleteRequest(path, version))));
 
-    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(toQString(m_path))));
+    m_watchTitle->setText(tr("Watch %1").arg(toButtonText(toQString(watchPath()))));
     m_history->setEnabled(!m_path.empty());
     m_recipeMenu.menuAction()->setEnabled(exists);
 }

@@ -25,6 +25,8 @@ public:
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     void setSaveEnabled(bool savable);
+    /// Sets the znode that the Watch menu applies to while none is selected. Takes effect at the next setSelection().
+    void setDefaultWatchPath(const std::string& path) { m_defaultWatchPath = path; }
     /// Disables the Watch menu permanently, and shows the reason in its tooltip.
     void disableWatches(const QString& reason);
     /// Returns the create and ACL dialogs that are waiting for a response or for the user.
@@ -45,6 +47,7 @@ private:
     void makeWatchMenu();
     void makeRecipeMenu();
     bool canDelete() const;
+    const std::string& watchPath() const;
     void refresh() override;
 
     void createChild();
@@ -67,6 +70,7 @@ private:
     std::string m_signedIn;
     bool m_savable = false;
     QString m_noWatchesReason;  ///< Empty if the ensemble has watches.
+    std::string m_defaultWatchPath;
     QMenu m_watchMenu;
     QMenu m_recipeMenu;
     QAction* m_create = nullptr;

@@ -598,6 +598,8 @@ void ZnodePanel::showSelectedZnode() {
 
     m_path->showPath(toQString(edited));
     showUnsaved();
+    const model::ClusterState& target = m_sink.isReplayingLiveCluster() ? m_index.liveState() : m_index.shownState();
+    m_actions->setDefaultWatchPath(target.lastWrittenPath());
     m_actions->setSelection(path, selected);
     showDifferences();
     showDetails();

@@ -1094,6 +1094,20 @@ private slots:
         QVERIFY2(!signedInUser(znodes.panel).contains(u"ada"_s), qPrintable(signedInUser(znodes.panel)));
     }
 
+    void watchesLastWrittenZnodeUnlessAnotherIsSelected() {
+        ShownZnodePanel znodes;
+        znodes.create("/a", "x");
+        znodes.create("/hello", "x");
+        znodes.settle();
+        QAction& dataWatch = *child<QToolButton>(znodes.panel, "addWatch").menu()->actions().at(1);
+        dataWatch.trigger();
+        QCOMPARE(znodes.lastCommand(), u"client you: get -w /hello"_s);
+
+        znodes.select("/a");
+        dataWatch.trigger();
+        QCOMPARE(znodes.lastCommand(), u"client you: get -w /a"_s);
+    }
+
     void setsWatchAndShowsItFiring() {
         ShownZnodePanel znodes;
         znodes.createAndSelect("/a", "x");
