@@ -86,15 +86,16 @@ private:
         return isBurst() && haveSame(&trace::WatchFired::type) && pathOf(m_older) == pathOf(m_newer);
     }
 
-    bool matches(const OneOf<caption::LinksCut, caption::LinksHealed> auto&, const auto&) const {
+    bool matches(const OneOf<caption::LinksCut, caption::LinksHealed> auto& older, const auto&) const {
         // One click can issue several commands at slightly different virtual times.
-        return m_gap < VirtualTime::ofMs(25);
+        return m_gap < VirtualTime::ofMs(25) && isStillInEffect(older.links);
     }
 
     bool matches(const OneOf<caption::HoldStarted, caption::HoldEnded, caption::FaultInjected,
                              caption::FaultCleared> auto& older,
                  const auto&) const {
-        return m_gap.us == 0 && !older.links.empty() && haveSame(&trace::FaultChanged::kind);
+        if (m_gap.us != 0 || older.links.empty() || !haveSame(&trace::FaultChanged::kind)) return false;
+        return !m_older.event<trace::FaultChanged>().on || isStillInEffect(older.links);
     }
 
     bool matches(const caption::Restarted&, const auto&) const {
@@ -140,6 +141,15 @@ private:
     /// Whether the captions are close enough together to be reactions to one event.
     bool isBurst() const { return m_gap < VirtualTime::ofMs(200); }
     bool isSameNode() const { return m_older.record.node == m_newer.record.node; }
+
+    /// Whether the links are still as the older caption has left them. In a paused run, the user can cut a link, heal
+    /// it and cut another one at the same time.
+    bool isStillInEffect(const Links& links) const {
+        const auto& changed = m_older.event<trace::FaultChanged>();
+        return std::ranges::all_of(links, [&](const Link& link) {
+            return m_before.faults().has(changed.kind, link.first, link.second) == changed.on;
+        });
+    }
 
     /// Whether two writes are part of a steady load on one leader. The write of a built-in client keeps its own
     /// caption.

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <array>
 
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/to_qstring.h"
@@ -28,6 +29,16 @@ bool isSuperseded(NodeId leader, const ClusterState& state) {
         if (!hasMovedOn) supporters.insert(voter);
     }
     return !state.membership().isQuorum(supporters);
+}
+
+/// Returns whether the fault can keep a write from completing, although the nodes are running and connected.
+bool canStallWrites(const trace::ActiveFault& fault) {
+    constexpr VirtualTime MaxHarmlessDelay = VirtualTime::ofMs(100);  // A few of them fit into any usual timeout.
+    using enum FaultKind;
+    if (fault.kind == Delay || fault.kind == Slow || fault.kind == DiskSlow) return fault.asTime() > MaxHarmlessDelay;
+
+    constexpr std::array Blocking{Hold, Clog, DiskHeld, DiskFull, DiskFailing, DiskNoFiles};
+    return std::ranges::contains(Blocking, fault.kind) && !isForPresentation(fault);
 }
 
 class StatusFormatter {
@@ -59,6 +70,9 @@ public:
         const NodeSet served = servedBy(leader);
         if (isSuperseded(leader, m_state)) return supersededText(leader);
         if (!m_membership.isQuorum(served) && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
+        if (mayStall())
+            return tr("Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.")
+                .arg(leader.value);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.allMembers())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
@@ -70,14 +84,25 @@ public:
     }
 
 private:
+    bool mayStall() const { return std::ranges::any_of(m_state.faults().all(), canStallWrites); }
+
     QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
 
         const int needed = m_state.storeRules().writeQuorum;
-        if (running.size() < needed) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
-        if (needed > 1)
-            return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(nodeListPhrase(running)).arg(needed);
+        NodeSet writers;
+        for (const NodeId node : running.nodes())
+            if (reachableVoters(node, m_state).size() >= needed) writers.insert(node);
+
+        if (writers.empty()) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
+        if (mayStall()) return tr("Writes may stall because of a slow or faulty disk, link or node.");
+        if (needed > 1) {
+            const QString text = writers.size() == 1 ? tr("Node %1 accepts writes. Each write needs %2 nodes.")
+                                                     : tr("Nodes %1 accept writes. Each write needs %2 nodes.");
+            return text.arg(nodeListPhrase(writers)).arg(needed);
+        }
+
         if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(nodeListPhrase(running));
         if (running == m_membership.allMembers()) return tr("Every node accepts writes on its own.");
         return tr("Nodes %1 accept writes on their own.").arg(nodeListPhrase(running));

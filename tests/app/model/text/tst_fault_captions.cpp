@@ -52,6 +52,36 @@ private slots:
         }
     }
 
+    void storeAcceptsWritesOnlyWhereWriteQuorumIsReachable() {
+        FaultyEnsemble store({.protocol = Protocol::Eventual, .eventualSettings = {.rules = {2, 2}}});
+        QCOMPARE(store.captionAfter("cut 3<->all").explanation,
+                 u"Nodes 1 and 2 accept writes. Each write needs 2 nodes."_s);
+        QVERIFY(store.captionAfter("cut 1->2").explanation.startsWith(u"Writes are unavailable"));
+
+        FaultyEnsemble strict({.protocol = Protocol::Eventual, .eventualSettings = {.rules = {1, 3}}});
+        QCOMPARE(strict.captionAfter("cut 2<->3").explanation, u"Node 1 accepts writes. Each write needs 3 nodes."_s);
+    }
+
+    void promisesNoWritesWhileDisksOrLinksAreBlocked() {
+        for (const Protocol protocol : {Protocol::Zab, Protocol::Raft, Protocol::Eventual}) {
+            for (const char* fault : {"disk all hold", "hold all<->all", "delay all<->all 30s"}) {
+                FaultyEnsemble ensemble({.protocol = protocol});
+                ensemble.execute(fault);
+                QVERIFY2(ensemble.status().contains(u"Writes may stall"), qPrintable(ensemble.status()));
+            }
+        }
+    }
+
+    /// No time passes between the commands, as in a paused run.
+    void captionOmitsLinkThatHasChangedAgain() {
+        FaultyEnsemble ensemble({.voterCount = 5});
+        ensemble.executeEach({"cut 1<->2", "heal 1<->2", "cut 3<->4"});
+        QCOMPARE(ensemble.index.captions().captions().back().as<caption::LinksCut>()->links.size(), 2UZ);
+
+        ensemble.execute("cut 1<->2");
+        QCOMPARE(ensemble.titleAfter("heal 3<->4"), u"1 link healed"_s);
+    }
+
     void linkRecoversOnlyWhenAllDelaysAreCleared() {
         FaultyEnsemble ensemble;
         ensemble.execute("delay 1->3 50ms");
