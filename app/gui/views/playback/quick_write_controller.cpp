@@ -49,7 +49,7 @@ QuickWriteController::QuickWriteController(const model::ViewContext& context, QW
     connect(&context.run.clients, &model::ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
     const auto forgetWrites = [this] {
         m_lastValue.clear();
-        m_created = {};
+        m_pendingWrites.clear();
     };
     // A refused write does not use up its value.
     connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const command::Command&, bool ok) {
@@ -62,32 +62,64 @@ QString QuickWriteController::disabledReason() const {
     return m_context.sink.disabledReason(command::ClientRequest{});
 }
 
-/// Clears the record of a pending create request if the request failed, so that the next write tries to create the
-/// znode again.
+/// ZooKeeper has no request that creates or sets a znode. If another write has overtaken this one, the choice between
+/// the two was wrong, and the client sends the other one, as any program would.
 void QuickWriteController::handleResponse(const analysis::RequestOutcome& response) {
-    const bool failed = !response.isOutcomeKnown || response.error != tree::ErrorCode::Ok;
-    if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
+    constexpr int MaxAttempts = 3;  // A program might keep creating and deleting the znode.
+    const auto pending = std::ranges::find_if(m_pendingWrites, [&response](const PendingWrite& each) {
+        return each.request.client == response.client && each.request.verb == response.request.verb &&
+               each.request.path == response.request.path;
+    });
+    if (pending == m_pendingWrites.end()) return;
+
+    PendingWrite retry = *pending;
+    m_pendingWrites.erase(pending);
+
+    const bool wasCreate = retry.request.verb == command::ClientVerb::Create;
+    const bool wasWrong = response.error == (wasCreate ? tree::ErrorCode::NodeExists : tree::ErrorCode::NoNode);
+    if (!wasWrong || retry.attemptCount == MaxAttempts) return;
+
+    retry.request.verb = wasCreate ? command::ClientVerb::Set : command::ClientVerb::Create;
+    ++retry.attemptCount;
+    m_pendingWrites.push_back(retry);
+    m_context.sink.forwardFollowUps([&] { m_context.sink.submit(retry.request); });
 }
 
-const tree::Znode* QuickWriteController::find(const std::string& path) const {
-    const model::ClusterState& state = m_context.run.index.shownState();
-    const auto rank = [](const model::NodeState& node) { return std::pair(node.isAlive, node.lastAppliedZxid); };
-    const model::NodeState* newest = nullptr;
-    for (const auto& [id, node] : state.nodes())
-        if (!newest || rank(*newest) < rank(node)) newest = &node;
-    return newest->tree.find(path);
+const model::ClusterState& QuickWriteController::targetState() const {
+    return m_context.sink.isReplayingLiveCluster() ? m_context.run.index.liveState() : m_context.run.index.shownState();
+}
+
+std::vector<std::string> QuickWriteController::valuesAt(NodeId node, const std::string& path) const {
+    const model::ClusterState& state = targetState();
+    std::vector<std::string> out;
+    if (!state.isLeaderless()) {
+        const auto rank = [](const auto& each) { return std::pair(each.second.isAlive, each.second.lastAppliedZxid); };
+        const model::NodeState& newest = std::ranges::max_element(state.nodes(), {}, rank)->second;
+        if (const tree::Znode* znode = newest.tree.find(path)) out.emplace_back(*znode->data);
+        return out;
+    }
+
+    const std::vector<model::StoredVersion>* versions = state.node(node).versions.find(path);
+    if (!versions) return out;
+
+    for (const model::StoredVersion& version : *versions) {
+        const tree::TxnBody& body = m_context.run.index.tables().txn(version.txn)->body;
+        if (!std::holds_alternative<tree::DeleteTxn>(body)) out.emplace_back(*tree::dataOf(body));
+    }
+    return out;
 }
 
 std::string QuickWriteController::nextValue() const {
-    const tree::Znode* znode = find(DefaultPath);
-    const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
-    // Continue from the highest value, including one that is not committed yet, so that two quick clicks write
-    // different values. A value outside the sequence "a", "b", ... ranks lowest.
+    // Continue from the highest value on any node, or from one that is not stored yet, so that two quick clicks and the
+    // two sides of a partition write different values. A value outside the sequence "a", "b", ... ranks lowest.
+    std::vector<std::string> values{m_lastValue};
+    for (const auto& [id, node] : targetState().nodes())
+        values.append_range(valuesAt(id, DefaultPath));
+
     const auto rank = [](const std::string& value) {
         return nextAlphabeticValue(value) == "a" ? std::pair(0UZ, std::string()) : std::pair(value.size(), value);
     };
-    return nextAlphabeticValue(
-        std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+    return nextAlphabeticValue(std::ranges::max(values, {}, rank));
 }
 
 void QuickWriteController::writeNextValue() {
@@ -129,7 +161,7 @@ void QuickWriteController::readFromNode(NodeId node) {
 
 void QuickWriteController::watchAtNode(NodeId node) {
     command::ClientRequest request;
-    request.verb = find(DefaultPath) ? command::ClientVerb::Get : command::ClientVerb::Exists;
+    request.verb = valuesAt(node, DefaultPath).empty() ? command::ClientVerb::Exists : command::ClientVerb::Get;
     request.path = DefaultPath;
     request.watch = true;
     submitAt(node, std::move(request));
@@ -144,14 +176,23 @@ void QuickWriteController::write(const WriteRequest& params) {
     if (client.empty())
         client = params.node ? clientAt(params.node) : model::guiClientName(m_context.run.clients.requests);
 
-    const std::pair created(client, params.path);
-    const bool exists = find(params.path) || m_created == created;
+    // A client without a connection tries the nodes in order.
+    const model::ClusterState& state = targetState();
+    NodeId node = params.node ? params.node : model::servingNodeOf(client, state, m_context.run.clients.requests);
+    if (!node && !state.runningVoters().empty()) node = state.runningVoters().nodes().front();
+
+    // The requests of one client stay in order, so this one will find what an earlier one creates.
+    const bool followsOwnWrite = std::ranges::any_of(m_pendingWrites, [&](const PendingWrite& each) {
+        return each.request.client == client && each.request.path == params.path;
+    });
+    const bool exists = followsOwnWrite || !valuesAt(node, params.path).empty();
     command::ClientRequest request =
         exists ? model::setRequest(params.path, params.data, -1)
                : model::createRequest(params.path, params.data, model::CreateMode::Persistent);
-    m_created = created;
+    request.client = client;
+    m_pendingWrites.push_back({request});
+
     if (!params.client.empty()) {
-        request.client = params.client;
         m_context.sink.submit(request);
     } else if (params.node) {
         submitAt(params.node, std::move(request));
@@ -174,7 +215,8 @@ void QuickWriteController::submitAt(NodeId node, command::ClientRequest request)
 std::string QuickWriteController::clientAt(NodeId node) const {
     const analysis::RequestTracker& requests = m_context.run.clients.requests;
     const std::string existing = model::pinnedClientOf(node, requests);
-    if (existing.empty()) return newClientAt(node);
+    if (existing.empty() || requests.clients().at(existing).isClosing || !requestDisabledReason(existing).isEmpty())
+        return newClientAt(node);
 
     // A redirected client may still be waiting at the leader, where its next request would go too.
     const NodeId current = model::servingNodeOf(existing, m_context.run.index.shownState(), requests);

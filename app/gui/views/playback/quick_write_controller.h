@@ -5,7 +5,7 @@
 
 #include <QObject>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/clients/placed_clients.h"
@@ -64,6 +64,13 @@ private:
         std::string client = {};  ///< The client to write with. If empty, a client is selected for the node.
     };
 
+    /// A write that has no response yet.
+    struct PendingWrite {
+        command::ClientRequest request;
+        int attemptCount = 1;
+    };
+
+    /// Creates or sets the znode, depending on whether the write will find it.
     void write(const WriteRequest& params);
     /// Writes the next value to DefaultPath, using the node and client in `params`.
     void submitNextValue(WriteRequest params);
@@ -75,15 +82,17 @@ private:
     std::string nextValue() const;
     QString requestDisabledReason(const std::string& client) const;
     void handleResponse(const analysis::RequestOutcome& response);
-    /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
-    const tree::Znode* find(const std::string& path) const;
+    /// Returns the state that a write would change.
+    const model::ClusterState& targetState() const;
+    /// Returns the values of the znode that a request to `node` would find: none if it does not exist, and several if
+    /// they are siblings. With a leader, that is the same for every node.
+    std::vector<std::string> valuesAt(NodeId node, const std::string& path) const;
 
     const model::ViewContext m_context;
     QWidget& m_window;
     model::GuiClient m_client;
-    std::string m_lastValue;  ///< The last value written to DefaultPath, or empty if there is none.
-    /// The client and path of the last create, which may not have been applied yet. Empty if the create failed.
-    std::pair<std::string, std::string> m_created;
+    std::string m_lastValue;                    ///< The last value written to DefaultPath, or empty if there is none.
+    std::vector<PendingWrite> m_pendingWrites;  ///< Oldest first.
 };
 
 }  // namespace qs::views

@@ -33,6 +33,16 @@ std::string helloOf(const test::ViewedRun& viewed) {
     return znode ? std::string(*znode->data) : std::string();
 }
 
+/// Returns the value of /hello on each node, or "-" for a node that lacks it.
+QString helloOnEachNode(const test::SimulatedEnsemble& ensemble) {
+    QStringList values;
+    for (const NodeId node : ensemble.simulator.membership().allMembers().nodes()) {
+        const tree::Znode* znode = ensemble.simulator.treeOf(node)->find("/hello");
+        values << (znode ? QString::fromStdString(std::string(*znode->data)) : u"-"_s);
+    }
+    return values.join(u' ');
+}
+
 }  // namespace
 
 class TestWriter : public QObject {
@@ -56,6 +66,71 @@ private slots:
         ensemble.writer.writeNextValue();
         ensemble.pass(1s);
         QCOMPARE(helloOf(ensemble), "c");
+    }
+
+    void everyNodeOfStoreTakesNextValue() {
+        test::RunWithWriter store({.protocol = Protocol::Eventual});
+        for (const NodeId node : {NodeId(), NodeId{3}, NodeId(), NodeId{2}}) {
+            store.writer.writeNextValueToNode(node);
+            store.pass(1s);
+        }
+        QCOMPARE(helloOnEachNode(store), u"d d d"_s);
+        QCOMPARE(store.submitted.filter(u": create "_s).size(), 1);
+        QCOMPARE(store.submitted.filter(u": set "_s).size(), 3);
+    }
+
+    void bothSidesOfStoreWriteAndOneWriteIsLost_data() {
+        QTest::addColumn<bool>("exists");
+        QTest::newRow("new znode") << false;
+        QTest::newRow("existing znode") << true;
+    }
+    void bothSidesOfStoreWriteAndOneWriteIsLost() {
+        QFETCH(bool, exists);
+        test::RunWithWriter store({.protocol = Protocol::Eventual});
+        if (exists) store.executeEach({"client ada at 2", "client ada: create /hello old"}, 1s);
+
+        store.execute("cut 3<->all");
+        for (const NodeId node : {NodeId(), NodeId{3}}) {
+            store.writer.writeNextValueToNode(node);
+            store.pass(1s);
+        }
+        QCOMPARE(helloOnEachNode(store), u"a a b"_s);
+
+        store.execute("heal all");
+        store.pass(5s);
+        QCOMPARE(helloOnEachNode(store), u"b b b"_s);
+        QVERIFY(std::ranges::any_of(store.index.captions().captions(), &Caption::is<caption::WriteLost>));
+    }
+
+    /// Both clients find no znode, but only one can create it.
+    void overtakenCreateBecomesSet() {
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValueToNode(ensemble.leader());
+        ensemble.writer.writeNextValueToNode(ensemble.node("follower"));
+        ensemble.pass(1s);
+        ensemble.pass(1s);
+        QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
+    }
+
+    void createsDeletedZnodeAgain() {
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        ensemble.execute("client you: delete /hello");
+        ensemble.pass(1s);
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
+    }
+
+    void writeAtNodeAvoidsFrozenClient() {
+        test::RunWithWriter ensemble;
+        ensemble.writer.addPinnedClient(NodeId{2});
+        ensemble.pass(500ms);
+        ensemble.execute("freeze client ben");
+        ensemble.writer.writeNextValueToNode(NodeId{2});
+        ensemble.pass(1s);
+        QCOMPARE(helloOf(ensemble), "a");
     }
 
     void twoQuickClicksAfterCustomDataWriteTwoValues() {
