@@ -155,13 +155,15 @@ std::optional<Finding> ActionChecker::check() const {
 std::optional<Finding> ActionChecker::checkLabel() const {
     // A menu may offer what the state does not allow, and an exercise lists the moves that it allows.
     const LessonState* lesson = m_app.window().lesson();
-    const bool isExact = m_control.isButton && m_app.live().capabilities().hasTimeControl &&
-                         !(lesson && lesson->hasAttempt()) && !m_control.label.startsWith(u"Restart");
+    const bool isExact =
+        m_control.isButton && m_app.live().capabilities().hasTimeControl && !(lesson && lesson->hasAttempt());
     for (const FinishedCommand& each : m_commands) {
         if (each.isAccepted) continue;
 
         const QString details = u"%1: %2"_s.arg(describe(each.command), each.result);
-        if (isExact) return Finding{u"an enabled button was refused"_s, details};
+        // A node refuses to start from a disk that the user has damaged.
+        if (isExact && !isOneOf<command::Restart>(each.command))
+            return Finding{u"an enabled button was refused"_s, details};
         if (m_notices.isEmpty()) return Finding{u"refused without a word"_s, details};
     }
 

@@ -61,8 +61,9 @@ const std::vector<Sentence>& knownSentences() {
         sentence(uR"(Node (\d+) is the leader. Its followers redirect)", acceptWrites),
         sentence(uR"(node (\d+), has no quorum, but still commits)",
                  [](NodeSet leader, Truth& truth) { return isSubset(leader, truth.writers().soon); }),
-        sentence(uR"(Writes (?:are unavailable|cannot commit|stall)|will accept writes|can get no quorum)",
-                 [](NodeSet, Truth& truth) { return truth.writers().now.empty(); }),
+        sentence(
+            uR"(Writes (?:are unavailable|cannot commit|stall)|will accept writes|is elected and|can get no quorum)",
+            [](NodeSet, Truth& truth) { return truth.writers().now.empty(); }),
         sentence(uR"(Writes are unavailable(?: with only|:)|No node can reach a quorum)",
                  [](NodeSet, Truth& truth) { return truth.writers().soon.empty(); }),
         sentence(uR"(Writes may stall)", [](NodeSet, Truth& truth) { return !truth.simulator().faults().empty(); }),

@@ -34,7 +34,10 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
                              context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))) {
     m_write->reserveWidthFor(tr("Write via %1").arg(0));
     m_write->setPrimary(true);
-    populateWriteMenu(m_write->addMenu());
+    QMenu* writeMenu = m_write->addMenu();
+    populateWriteMenu(writeMenu);
+    connect(&context.run.index, &model::TraceIndex::membershipChanged, this,
+            [this, writeMenu] { populateWriteMenu(writeMenu); });
     addDivergingWriteTo(addPartitionButton());
 
     connect(m_write, &ui::LargeButton::clicked, this, [this] {
@@ -48,6 +51,7 @@ ZabButtonRow::ZabButtonRow(const model::ViewContext& context, views::QuickWriteC
 }
 
 void ZabButtonRow::populateWriteMenu(QMenu* menu) {
+    menu->clear();
     menu->addAction(m_keepWriting);
     menu->addSeparator();
 
