@@ -32,6 +32,10 @@ constexpr qreal StaggeredHeightShare = 0.62;
 constexpr int ScaleSteps = 60;
 /// A larger view magnifies the whole scene.
 constexpr QSizeF BaseViewSize(1100, 480);
+/// How much more a stage with few nodes is magnified. Larger cards would dwarf the rest of the window.
+constexpr qreal MaxGrowth = 1.5;
+/// A scene that grows keeps this width for its footnote and its headline.
+constexpr qreal MinGrownWidth = 640;
 
 /// The minimum distances between two cards with their slots, and between two regions.
 struct Spacing {
@@ -43,6 +47,8 @@ struct Spacing {
 constexpr Spacing TightSpacing{.cards = {12, 6}, .regions = 32, .allowsUprightRings = true};
 /// Leaves room for the label of a message on every link.
 constexpr Spacing RoomySpacing{.cards = {120, 16}, .regions = 124, .allowsUprightRings = false};
+/// Leaves room for a label to travel along every link, and to pass the label that comes the other way.
+constexpr Spacing AmpleSpacing{.cards = {150, 72}, .regions = 180, .allowsUprightRings = false};
 
 /// The positions of a group's cards, from 0 to 1 in both directions.
 using Shape = QPolygonF;
@@ -337,14 +343,21 @@ TopologyLayout computeLayout(const LayoutRequest& request) {
 
     const qreal viewScale =
         std::min(request.size.width() / BaseViewSize.width(), request.size.height() / BaseViewSize.height());
-    // The cards shrink a little to make room for messages, and further only if they would overlap.
+    const qreal usualScale = std::max(request.baseScale, viewScale);
+    const qreal grownScale = std::min(MaxGrowth * std::max(1.0, viewScale), request.size.width() / MinGrownWidth);
     const qreal minRoomyScale = request.baseScale > 1 ? std::max(1.0, 0.8 * request.baseScale) : 11.0 / StageTextSize;
 
-    for (int steps = static_cast<int>(std::max(request.baseScale, viewScale) * ScaleSteps);; --steps) {
+    // The cards grow into the space that the messages do not need. They shrink a little to make room for messages, and
+    // further only if they would overlap.
+    const auto spacingAt = [&](qreal scale) {
+        if (scale > usualScale) return AmpleSpacing;
+        return scale > minRoomyScale ? RoomySpacing : TightSpacing;
+    };
+
+    for (int steps = static_cast<int>(std::max(usualScale, grownScale) * ScaleSteps);; --steps) {
         const qreal scale = static_cast<qreal>(steps) / ScaleSteps;
         const Arrangement arrangement(request, counts, detail, scale);
-        if (steps <= 1 || arrangement.fits(scale > minRoomyScale ? RoomySpacing : TightSpacing))
-            return arrangement.layout();
+        if (steps <= 1 || arrangement.fits(spacingAt(scale))) return arrangement.layout();
     }
 }
 

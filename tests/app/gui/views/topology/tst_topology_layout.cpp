@@ -189,6 +189,21 @@ private slots:
                      QByteArray::number(nodeCount));
     }
 
+    void fewCardsGrowToUseTheStage() {
+        for (const QSize size : {ExploreSize, QSize(1608, 680)}) {
+            const TopologyLayout layout = computeLayout({size, Grouping::None, groupsOf({3})});
+            const QRectF top = layout.card(NodeId{1});
+            const QRectF all = top | layout.card(NodeId{2}) | layout.card(NodeId{3});
+            QVERIFY(top.width() > layout.size.width() / 5);
+            QVERIFY(all.width() > 0.8 * layout.size.width());
+
+            // The label of a proposal still has a way to go on every link.
+            constexpr QSizeF LabelSize(110, 20);
+            for (const DirectedLink& link : {DirectedLink{NodeId{1}, NodeId{2}}, DirectedLink{NodeId{2}, NodeId{3}}})
+                QVERIFY(linkLine(layout, link, LabelSize).length() > 2 * LabelSize.height());
+        }
+    }
+
     void sitesAndLargestEnsembleAreLegibleInExplore() {
         std::vector<LayoutRequest> requests{partitionsOf(18, ExploreSize).front()};
         for (int nodeCount = 1; nodeCount <= 9; ++nodeCount)
