@@ -78,15 +78,20 @@ void paintFaultIcon(QPainter& p, FaultKind kind, QPointF c, const QColor& color)
     }
 }
 
-/// Stacks the labels of `faults` at the link's anchor, or below its scissors.
-std::vector<FaultLabel> stackedLabels(const std::vector<LinkFault>& faults, QPointF anchor, bool isCut) {
+/// Stacks the labels of `faults` at the link's anchor. On a cut link, the first `countAbove` are above the scissors,
+/// and the others below.
+std::vector<FaultLabel> stackedLabels(const std::vector<LinkFault>& faults, QPointF anchor, bool isCut,
+                                      std::size_t countAbove = 0) {
     constexpr qreal Height = 18;
     constexpr qreal Pitch = Height + 2;
     const QFontMetricsF metrics(stageFont());
-    anchor.ry() += isCut ? ScissorsRadius + Pitch / 2 : -Pitch * static_cast<qreal>(faults.size() - 1) / 2;
+    const qreal rowsAbove = isCut ? static_cast<qreal>(countAbove) : static_cast<qreal>(faults.size()) / 2;
+    anchor.ry() += Pitch / 2 - Pitch * rowsAbove - (isCut ? ScissorsRadius : 0);
 
     std::vector<FaultLabel> out;
     for (const LinkFault& fault : faults) {
+        if (isCut && out.size() == countAbove) anchor.ry() += 2 * ScissorsRadius;
+
         const qreal textWidth = fault.text.isEmpty() ? 0 : metrics.horizontalAdvance(fault.text) + 4;
         out.push_back({fault, boxAround(anchor, {FaultIconWidth + textWidth, Height})});
         anchor.ry() += Pitch;
@@ -147,6 +152,8 @@ std::vector<FaultLabel> placeFaultLabels(const TopologyScene& scene, const Topol
         icon.text.clear();
         const QPointF anchor = linkAnchor(layout, link.ends());
         std::vector<FaultLabel> labels = stackedLabels(link.faults, anchor, link.isCut());
+        if (!std::ranges::all_of(labels, isFree))
+            labels = stackedLabels(link.faults, anchor, link.isCut(), link.faults.size() / 2);
         if (!std::ranges::all_of(labels, isFree)) labels = stackedLabels({icon}, anchor, link.isCut());
         if (std::ranges::all_of(labels, isFree)) out.append_range(labels);
     }

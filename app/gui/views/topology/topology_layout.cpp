@@ -48,7 +48,7 @@ constexpr Spacing TightSpacing{.cards = {12, 6}, .regions = 32, .allowsUprightRi
 /// Leaves room for the label of a message on every link.
 constexpr Spacing RoomySpacing{.cards = {120, 16}, .regions = 124, .allowsUprightRings = false};
 /// Leaves room for a label to travel along every link, and to pass the label that comes the other way.
-constexpr Spacing AmpleSpacing{.cards = {150, 72}, .regions = 180, .allowsUprightRings = false};
+constexpr Spacing AmpleSpacing{.cards = {150, 80}, .regions = 180, .allowsUprightRings = false};
 
 /// The positions of a group's cards, from 0 to 1 in both directions.
 using Shape = QPolygonF;

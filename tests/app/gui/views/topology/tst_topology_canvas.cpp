@@ -648,7 +648,8 @@ private slots:
         for (const int node : {1, 2, 3}) {
             topology.hover(topology.center(node));
             const QRectF card = topology.canvas.nodeBounds(test::nodeId(node));
-            QVERIFY(card.adjusted(0, 0, 0, CardHeaderHeight - card.height()).contains(topology.canvas.controlsBox()));
+            const qreal headerHeight = CardHeaderHeight * topology.canvas.camera().scale;
+            QVERIFY(card.adjusted(0, 0, 0, headerHeight - card.height()).contains(topology.canvas.controlsBox()));
         }
     }
 
