@@ -11,6 +11,7 @@ namespace qs::views {
 /// Decides which messages the topology view shows. The following messages are hidden:
 /// - heartbeats, unless the user shows them
 /// - messages to stopped nodes or across a partition
+/// - messages to a process that has ended, even if its node has restarted
 /// - messages that open a session, if heartbeats are hidden and the message is not held
 /// - during a replay, the messages that it leaves out
 ///
@@ -29,6 +30,8 @@ private:
     using Links = std::array<std::uint64_t, NodeId::MaxTraceableId + 1>;
     Links m_open{};     ///< Uncut links to running nodes.
     Links m_visible{};  ///< m_open plus the cut links on which waiting messages are shown.
+    /// For each node, the sequence number of the record with which it last restarted, or 0.
+    std::array<std::uint64_t, NodeId::MaxTraceableId + 1> m_restartSeqs{};
 };
 
 }  // namespace qs::views

@@ -321,6 +321,49 @@ private slots:
             QVERIFY2(waiting > 0, cut);
         }
     }
+
+    void hidesMessagesToCrashedProcess_data() {
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<QString>("repair");
+        QTest::newRow("held") << u"hold PROPOSAL 3->1"_s << u"release all"_s;
+        QTest::newRow("blocked") << u"cut 3->1"_s << u"heal all"_s;
+    }
+    void hidesMessagesToCrashedProcess() {
+        QFETCH(QString, fault);
+        QFETCH(QString, repair);
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"client ada at 3", fault.toStdString(), "client ada: create /a"}, 200ms);
+
+        const auto& flights = ensemble.index.inFlightMessages();
+        const auto proposal = std::ranges::find(flights, MessageKind::Proposal,
+                                                [](const auto& each) { return each.second.message.kind; });
+        QVERIFY(proposal != flights.end());
+        const std::uint64_t sent = proposal->first;
+        const std::uint64_t beforeCrash = ensemble.index.records().lastSeq();
+        const auto isDrawn = [&] {
+            const InFlightMessage& flight = ensemble.index.inFlightMessages().at(sent);
+            return test::sceneOf(ensemble).visibleLinks.isMessageVisible(flight, ensemble.viewState);
+        };
+        QVERIFY(isDrawn());
+
+        for (const QString& command : {u"kill 1"_s, u"restart 1"_s, repair}) {
+            ensemble.executeEach({command.toStdString()}, 1ms);
+            QVERIFY2(!isDrawn(), qPrintable(command));
+        }
+
+        ensemble.index.seekToRecord(beforeCrash);
+        QVERIFY(isDrawn());
+    }
+
+    void showsDatagramThatRestartedNodeWillReceive() {
+        test::SimulatedRun ensemble({.protocol = Protocol::Paxos});
+        ensemble.executeEach({"hold PREPARE P1->A1", "propose P1 x", "kill A1", "restart A1"}, 20ms);
+
+        const MessageVisibilityFilter visibleLinks = test::sceneOf(ensemble).visibleLinks;
+        QVERIFY(std::ranges::any_of(ensemble.index.inFlightMessages(), [&](const auto& each) {
+            return each.second.isBlocked && visibleLinks.isMessageVisible(each.second, ensemble.viewState);
+        }));
+    }
 };
 
 QTEST_MAIN(TestScene)
