@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/gui/ui/style/fonts.h"
+#include "app/gui/ui/style/icons.h"
 #include "app/gui/views/txn_log/grid_painter.h"
 
 namespace qs::views {
@@ -33,6 +34,21 @@ std::vector<LogFrame::Heading> positionHeadings(const LogFrame& frame, const Gri
         out.push_back({column, column + 1, label.trimmed(), cell.heading});
     }
     return out;
+}
+
+bool showsSessionIcon(const LogFrame& frame, const GridGeometry& grid) {
+    const bool hasIcons = grid.metrics.textSize > 0 && grid.metrics.narrowCellWidth < grid.metrics.cellWidth;
+    if (!hasIcons) return false;
+
+    // A column is empty if the cursor is before its session.
+    const std::size_t first = grid.visibleColumns().first;
+    for (const LogFrame::Row& row : frame.rows) {
+        for (std::size_t offset = 0; offset < row.cells.size(); ++offset) {
+            const bool hasEntry = row.cells[offset].state != CellState::Absent;
+            if (hasEntry && std::ranges::binary_search(grid.narrowColumns, first + offset)) return true;
+        }
+    }
+    return false;
 }
 
 /// Returns "Logs, epoch 1" for the title "Logs" and the label "Epoch 1".
@@ -64,6 +80,7 @@ LogHeader layOutHeader(const QString& title, const LogFrame& frame, const GridGe
     for (const LogFrame::Row& row : frame.rows)
         for (const LogFrame::Cell& cell : row.cells)
             if (cell.state != CellState::Absent) out.legend.insert(cell.state);
+    out.hasSessionIcons = showsSessionIcon(frame, grid);
     return out;
 }
 
@@ -84,6 +101,19 @@ void paintLogHeader(QPainter& p, const LogHeader& header, const LogContent& cont
     const QSize swatch(ui::scaled(20), ui::scaled(11));
     const int nameIndent = swatch.width() + ui::scaled(6);
     int left = area.width();
+
+    // A narrow log needs its legend for the states.
+    const QString session = GridPainter::tr("A client opens a session");
+    const qreal iconSize = ui::scaled(12);
+    const int iconIndent = ui::scaled(16);
+    const int sessionWidth = iconIndent + p.fontMetrics().horizontalAdvance(session) + gap;
+    if (header.hasSessionIcons && 3 * sessionWidth < left - labelsEnd - gap) {
+        left -= sessionWidth;
+        const QRectF icon(left, area.center().y() - iconSize / 2, iconSize, iconSize);
+        ui::paintIcon(p, ui::Icon::Client, icon, theme.mutedText);
+        write(left + iconIndent, session);
+    }
+
     for (auto state = header.legend.rbegin(); state != header.legend.rend(); ++state) {
         const QString name = content.stateName(*state);
         left -= nameIndent + p.fontMetrics().horizontalAdvance(name) + gap;

@@ -1,4 +1,4 @@
-// The line above the log grid: the title, the headings of the visible columns, and a legend of the states in them.
+// The line above the log grid: the title, the headings of the visible columns, and a legend of their symbols.
 #pragma once
 
 #include <QString>
@@ -22,6 +22,7 @@ struct LogHeader {
     /// From left to right, such as "Logs, epoch 1" and "Epoch 2". There is at least one.
     std::vector<Label> labels;
     std::set<CellState> legend;
+    bool hasSessionIcons = false;  ///< Whether the legend explains the icon of a column that opens a session.
     bool operator==(const LogHeader&) const = default;
 };
 
@@ -29,7 +30,7 @@ struct LogHeader {
 /// rows are too thin for text, the headings name each position instead.
 LogHeader layOutHeader(const QString& title, const LogFrame& frame, const GridGeometry& grid);
 
-/// The legend gets the space that the labels leave, and omits the states that do not fit.
+/// The legend gets the space that the labels leave, and omits the entries that do not fit.
 void paintLogHeader(QPainter& p, const LogHeader& header, const LogContent& content, const QRect& area,
                     const Theme& theme);
 

@@ -138,6 +138,21 @@ private slots:
         QVERIFY(log.grid.header().legend == std::set{CellState::Logged});
     }
 
+    void legendExplainsSessionsWhileOneIsVisible() {
+        test::SimulatedRun ensemble;
+        LogGrid grid(ensemble.index, ensemble.viewState);
+        test::showWindow(grid, {700, 220});
+        const auto explainsSessionsAfter = [&](const std::vector<std::string>& commands) {
+            ensemble.executeEach(commands, 100ms);
+            test::finishSlicedWork();
+            return grid.header().hasSessionIcons;
+        };
+
+        QVERIFY(!explainsSessionsAfter({}));
+        QVERIFY(explainsSessionsAfter({"client ada at 1", "client ada: create /a"}));
+        QVERIFY(!explainsSessionsAfter(std::vector<std::string>(10, "client ada: set /a b")));
+    }
+
     void headerNamesPositionsIfRowsAreTooThinForText() {
         ShownLogGrid log;
         log.write();
