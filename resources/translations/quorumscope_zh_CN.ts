@@ -712,12 +712,12 @@
         <translation>关闭第二个运行</translation>
     </message>
     <message>
-        <source>Branches require the simulator, outside a lesson or exercise.</source>
-        <translation>分支需要模拟器，且不能在课程或练习中使用。</translation>
-    </message>
-    <message>
         <source>&amp;Variants</source>
         <translation>变体(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Branches require the simulator.</source>
+        <translation>分支需要模拟器。</translation>
     </message>
 </context>
 <context>
@@ -886,6 +886,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>This run is too long to repeat with another protocol.</source>
         <translation>本次运行太长，无法用另一种协议重演。</translation>
+    </message>
+    <message>
+        <source>This run has too many branches, so the branch &quot;%1&quot; was deleted.</source>
+        <translation>本次运行的分支过多，因此已删除分支“%1”。</translation>
+    </message>
+    <message>
+        <source>This branch is the lesson, so it cannot be deleted.</source>
+        <translation>这个分支是课程本身，无法删除。</translation>
     </message>
 </context>
 <context>
@@ -7730,141 +7738,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
-    <name>ExerciseCard</name>
-    <message>
-        <source>Hint</source>
-        <translation>提示</translation>
-    </message>
-    <message>
-        <source>Show the next hint</source>
-        <translation>显示下一条提示</translation>
-    </message>
-    <message>
-        <source>Undo move</source>
-        <translation>撤销一步</translation>
-    </message>
-    <message>
-        <source>Return to the moment before your last move (Ctrl+Z)</source>
-        <translation>回到上一步操作之前的时刻（Ctrl+Z）</translation>
-    </message>
-    <message>
-        <source>Start over</source>
-        <translation>重新开始</translation>
-    </message>
-    <message>
-        <source>Discard your moves and start again</source>
-        <translation>放弃你的操作并重新开始</translation>
-    </message>
-    <message>
-        <source>Show solution</source>
-        <translation>显示解法</translation>
-    </message>
-    <message>
-        <source>Discard your moves and watch one solution</source>
-        <translation>放弃你的操作并观看一种解法</translation>
-    </message>
-    <message>
-        <source>Watch the same moves against the correct protocol</source>
-        <translation>观看同样的操作在正确的协议下的结果</translation>
-    </message>
-    <message>
-        <source>Exercise: %1</source>
-        <translation>练习：%1</translation>
-    </message>
-    <message>
-        <source>Replay with the rules on</source>
-        <translation>开启规则后重放</translation>
-    </message>
-    <message>
-        <source>Replay with the rule on</source>
-        <translation>开启规则后重放</translation>
-    </message>
-    <message>
-        <source>All lessons</source>
-        <translation>全部课程</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一步</translation>
-    </message>
-    <message>
-        <source>Moves so far: %1.</source>
-        <translation>已走 %1 步。</translation>
-    </message>
-    <message>
-        <source>Replaying the same moves...</source>
-        <translation>正在重放同样的操作…</translation>
-    </message>
-    <message>
-        <source>Playing a solution...</source>
-        <translation>正在播放一种解法…</translation>
-    </message>
-    <message>
-        <source>Replay, move %1: %2</source>
-        <translation>重放第 %1 步：%2</translation>
-    </message>
-    <message>
-        <source>Solution, move %1: %2</source>
-        <translation>解法第 %1 步：%2</translation>
-    </message>
-    <message>
-        <source>The run did not go as this exercise expects. Start over.</source>
-        <translation>运行结果与本练习的预期不符。请重新开始。</translation>
-    </message>
-    <message>
-        <source>The same moves did not reach the goal. You can keep trying.</source>
-        <translation>同样的操作没有达成目标。你可以继续尝试。</translation>
-    </message>
-    <message>
-        <source>The goal can no longer be reached. Undo a move, or start over.</source>
-        <translation>目标已无法达成。请撤销一步或重新开始。</translation>
-    </message>
-    <message>
-        <source>The goal was reached even with the rule on. Moves: %1.</source>
-        <translation>即使开启了规则，目标仍然达成了。共 %1 步。</translation>
-    </message>
-    <message>
-        <source>The solution has reached the goal. Moves: %1.</source>
-        <translation>解法已达成目标。共 %1 步。</translation>
-    </message>
-    <message>
-        <source>Solved. Moves: %1.</source>
-        <translation>已完成。共 %1 步。</translation>
-    </message>
-    <message>
-        <source>No invariant has been violated in this run.</source>
-        <translation>本次运行没有违反任何不变式。</translation>
-    </message>
-    <message>
-        <source>Invariants violated in this run: %1. See the Rules panel.</source>
-        <translation>本次运行违反了 %1 条不变式。请查看“规则”面板。</translation>
-    </message>
-    <message>
-        <source>Moves that were no longer possible: %1 of %2.</source>
-        <translation>%2 步中有 %1 步已无法执行。</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Hint %1 of %2: %3</source>
-        <translation>提示 %1（共 %2 条）：%3</translation>
-    </message>
-    <message>
-        <source>Which moves reach the goal?</source>
-        <translation>哪些操作能达成目标？</translation>
-    </message>
-    <message>
-        <source>If %1 fails, it leaves %2 of %3 voters, which is not a quorum.</source>
-        <translation>如果%1发生故障，%3 个投票节点中只剩 %2 个，无法构成多数派。</translation>
-    </message>
-    <message>
-        <source>Next lesson</source>
-        <translation>下一课</translation>
-    </message>
-</context>
-<context>
     <name>Explainer</name>
     <message>
         <source>The client reconnected so late that its session expired too.</source>
@@ -9514,10 +9387,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>节点</translation>
     </message>
     <message>
-        <source>An empty field has the value that it shows in gray.</source>
-        <translation>留空的字段使用其中以灰色显示的值。</translation>
-    </message>
-    <message>
         <source>Node %1</source>
         <translation>节点 %1</translation>
     </message>
@@ -9530,40 +9399,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>该状态通过了检查，但这并不能证明某次运行可以到达它。</translation>
     </message>
     <message>
-        <source>No entry is in the log of every possible leader.</source>
-        <translation>没有任何日志项存在于每个可能的 Leader 的日志中。</translation>
-    </message>
-    <message>
-        <source>Every possible leader has the entries up to index %1.</source>
-        <translation>每个可能的 Leader 都拥有直到索引 %1 的日志项。</translation>
-    </message>
-    <message>
-        <source>Every possible leader has the transactions up to %1.</source>
-        <translation>每个可能的 Leader 都拥有直到 %1 的事务。</translation>
-    </message>
-    <message>
-        <source>These answers describe only the next election, with all rules on. They do not say what is committed.</source>
-        <translation>这些答案只针对所有规则都开启时的下一次选举，并不说明哪些内容已经提交。</translation>
-    </message>
-    <message>
-        <source>Can win, with votes from %1</source>
-        <translation>可以当选，选票来自 %1</translation>
-    </message>
-    <message>
-        <source>Cannot win, with votes only from %1</source>
-        <translation>无法当选，选票只来自 %1</translation>
-    </message>
-    <message>
         <source>Down</source>
         <translation>宕机</translation>
-    </message>
-    <message>
-        <source>Enter the last zxid, such as 8 or 2:8, or the whole log, as in 1:1-5 2:1.</source>
-        <translation>输入最后的 zxid，例如 8 或 2:8，或输入整个日志，例如 1:1-5 2:1。</translation>
-    </message>
-    <message>
-        <source>No node can win, because too many are down.</source>
-        <translation>宕机的节点太多，没有节点能当选。</translation>
     </message>
     <message>
         <source>Value in flight</source>
@@ -9589,6 +9426,18 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>Ballot 3.2 is round 3 of P2, and a round alone belongs to P1. Give concurrent ballots to different proposers, as in 10.1 and 11.2. A value in flight is an ACCEPT of the proposer&apos;s last round.</source>
         <translation>提案编号 3.2 表示 P2 的第 3 轮，只写轮次时属于 P1。并发的提案编号应属于不同的提议者，例如 10.1 和 11.2。在途的值是提议者最后一轮发出的 ACCEPT。</translation>
     </message>
+    <message>
+        <source>Enter the last zxid, such as 8, 2:8 or 0x200000008, or the whole log, as in 1:1-5 2:1.</source>
+        <translation>输入最后的 zxid（例如 8、2:8 或 0x200000008），或完整的日志（例如 1:1-5 2:1）。</translation>
+    </message>
+    <message>
+        <source>In the run, epoch %1 follows %2.</source>
+        <translation>在运行中，epoch %1 紧接在 %2 之后。</translation>
+    </message>
+    <message>
+        <source>Gray values are assumed.</source>
+        <translation>灰色的值是假定的。</translation>
+    </message>
 </context>
 <context>
     <name>GridPainter</name>
@@ -9596,6 +9445,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>%1, %2</source>
         <comment>the title of the log and its first heading</comment>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>A client opens a session</source>
+        <translation>客户端创建会话</translation>
     </message>
 </context>
 <context>
@@ -9630,16 +9483,20 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>概览</translation>
     </message>
     <message>
-        <source>No section has these words.</source>
-        <translation>没有章节包含这些词。</translation>
-    </message>
-    <message>
         <source>Search results</source>
         <translation>搜索结果</translation>
     </message>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No section fits. These only have some of the words.</source>
+        <translation>没有相符的小节。以下小节只包含部分词语。</translation>
+    </message>
+    <message>
+        <source>No section fits. Try other words.</source>
+        <translation>没有相符的小节。请换用其他词语。</translation>
     </message>
 </context>
 <context>
@@ -11551,16 +11408,32 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>搜索结果</translation>
     </message>
     <message>
-        <source>No lesson, demo or guide section has these words.</source>
-        <translation>没有课程、演示或指南章节包含这些词。</translation>
-    </message>
-    <message>
         <source>The best match is first. Press Enter to open it.</source>
         <translation>最匹配的结果排在最前。按 Enter 打开它。</translation>
     </message>
     <message>
         <source>Add the subject of your question.</source>
         <translation>请补充问题的主题。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper basics</source>
+        <translation>ZooKeeper 基础</translation>
+    </message>
+    <message>
+        <source>What ZooKeeper is for, and what it stores.</source>
+        <translation>ZooKeeper 有什么用，又存储些什么。</translation>
+    </message>
+    <message>
+        <source>Nothing fits your question. These only have some of its words.</source>
+        <translation>没有与问题相符的内容。以下结果只包含其中的部分词语。</translation>
+    </message>
+    <message>
+        <source>Nothing fits your question. Try other words, or open a chapter.</source>
+        <translation>没有与问题相符的内容。请换用其他词语，或打开某一章。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -11600,14 +11473,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Not quite.</source>
         <translation>回答有误。</translation>
-    </message>
-    <message>
-        <source>This step cannot continue. An extra action has probably changed the cluster.</source>
-        <translation>这一步无法继续，很可能是额外的操作改变了集群。</translation>
-    </message>
-    <message>
-        <source>Click Back to replay the step.</source>
-        <translation>单击“上一步”可重放本步骤。</translation>
     </message>
     <message>
         <source>You answered %1 of %2 correctly.</source>
@@ -11672,6 +11537,82 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>You have finished this lesson.</source>
         <translation>你已完成本课。</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Show the next hint</source>
+        <translation>显示下一条提示</translation>
+    </message>
+    <message>
+        <source>Undo move</source>
+        <translation>撤销一步</translation>
+    </message>
+    <message>
+        <source>Return to the moment before your last move (Ctrl+Z)</source>
+        <translation>回到上一步操作之前的时刻（Ctrl+Z）</translation>
+    </message>
+    <message>
+        <source>Watch the same moves against the correct protocol</source>
+        <translation>观看同样的操作在正确的协议下的结果</translation>
+    </message>
+    <message>
+        <source>Exercise: %1</source>
+        <translation>练习：%1</translation>
+    </message>
+    <message>
+        <source>Try it: %1</source>
+        <translation>动手试试：%1</translation>
+    </message>
+    <message>
+        <source>The ensemble now follows your moves, in a branch that is kept when you return.</source>
+        <translation>集群现在按你的操作运行。返回课程后，这个分支仍会保留。</translation>
+    </message>
+    <message>
+        <source>Paused until you select an answer.</source>
+        <translation>模拟已暂停，请选择一个答案。</translation>
+    </message>
+    <message>
+        <source>The run did not go as this step expects.</source>
+        <translation>运行结果与本步骤的预期不符。</translation>
+    </message>
+    <message>
+        <source>Click Back to replay the step, with the lesson&apos;s own moves in the earlier steps.</source>
+        <translation>单击“上一步”可重放本步骤，之前的步骤将使用课程自带的操作。</translation>
+    </message>
+    <message>
+        <source>This lesson counts as done once you have done all its steps. Step %1 is still open.</source>
+        <translation>完成所有步骤后，本课才算完成。第 %1 步尚未完成。</translation>
+    </message>
+    <message>
+        <source>The lesson continues from its own solution of the previous step.</source>
+        <translation>课程将从上一步自带的解法继续。</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Show solution</source>
+        <translation>显示解法</translation>
+    </message>
+    <message>
+        <source>Discard your moves and watch one solution</source>
+        <translation>放弃你的操作并观看一种解法</translation>
+    </message>
+    <message>
+        <source>Replay with the rules on</source>
+        <translation>开启规则后重放</translation>
+    </message>
+    <message>
+        <source>Replay with the rule on</source>
+        <translation>开启规则后重放</translation>
+    </message>
+    <message>
+        <source>Which moves reach the goal?</source>
+        <translation>哪些操作能达成目标？</translation>
     </message>
 </context>
 <context>
@@ -12332,18 +12273,6 @@ token (czxid) %4</source>
         <translation>本地集群 - %1</translation>
     </message>
     <message>
-        <source>That is not part of this step. Your task is to %1</source>
-        <translation>该操作不属于当前步骤。你的任务是：%1</translation>
-    </message>
-    <message>
-        <source>Answer the lesson&apos;s question first</source>
-        <translation>请先回答课程中的问题</translation>
-    </message>
-    <message>
-        <source>Wait until the lesson has shown the answer</source>
-        <translation>请等待课程演示完答案</translation>
-    </message>
-    <message>
         <source>Recording - %1</source>
         <translation>录制文件 - %1</translation>
     </message>
@@ -12382,18 +12311,6 @@ token (czxid) %4</source>
     <message>
         <source>The run is paused where it was saved. Press Space to continue. From now on, clients send only the requests that you issue.</source>
         <translation>运行已暂停在保存时的位置。按空格键继续。此后，客户端只发送你发出的请求。</translation>
-    </message>
-    <message>
-        <source>Wait until all moves have been played.</source>
-        <translation>请等待所有操作播放完毕。</translation>
-    </message>
-    <message>
-        <source>That move is not allowed here.</source>
-        <translation>这里不允许该操作。</translation>
-    </message>
-    <message>
-        <source>The lesson continues from its own solution of the previous step.</source>
-        <translation>课程将从上一步自带的解法继续。</translation>
     </message>
     <message>
         <source>The run is paused. Press Space to play it from here.</source>
@@ -12960,6 +12877,81 @@ token (czxid) %4</source>
     <message>
         <source>Not measured yet</source>
         <translation>尚未测量</translation>
+    </message>
+</context>
+<context>
+    <name>OutlookText</name>
+    <message>
+        <source>Can win, with votes from %1</source>
+        <translation>可以当选，选票来自 %1</translation>
+    </message>
+    <message>
+        <source>Can win. With the gray values, its votes come from %1</source>
+        <translation>可以当选。按灰色的值，选票来自 %1</translation>
+    </message>
+    <message>
+        <source>Can win, with votes from %1, if its term is high enough</source>
+        <translation>只要任期足够高就可以当选，选票来自 %1</translation>
+    </message>
+    <message>
+        <source>Loses, because its term is too low. Can win later, with votes from %1</source>
+        <translation>因任期太低而落选。之后可以当选，选票来自 %1</translation>
+    </message>
+    <message>
+        <source>Depends. With the gray values, can win, with votes from %1</source>
+        <translation>不一定。按灰色的值可以当选，选票来自 %1</translation>
+    </message>
+    <message>
+        <source>Depends. With the gray values, cannot win, with votes only from %1</source>
+        <translation>不一定。按灰色的值无法当选，选票只来自 %1</translation>
+    </message>
+    <message>
+        <source>Cannot win, with votes at most from %1</source>
+        <translation>无法当选，至多得到 %1 的选票</translation>
+    </message>
+    <message>
+        <source>These answers assume that all rules are on. They do not say what is committed.</source>
+        <translation>这些答案假定所有规则均已开启，并不说明哪些内容已提交。</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>The answers depend on the currentEpoch of %1, because a vote compares it before the zxid.</source>
+        <translation>答案取决于%1 的 currentEpoch，因为投票时先比较它，再比较 zxid。</translation>
+    </message>
+    <message>
+        <source>Whether a first attempt succeeds depends on the vote of %1.</source>
+        <translation>第一次尝试能否成功，取决于%1 的投票。</translation>
+    </message>
+    <message>
+        <source>Whether a first attempt succeeds depends on the term of %1.</source>
+        <translation>第一次尝试能否成功，取决于%1 的任期。</translation>
+    </message>
+    <message>
+        <source>Whether a first attempt succeeds depends on the term of %1, and on the vote of %2.</source>
+        <translation>第一次尝试能否成功，取决于%1 的任期和%2 的投票。</translation>
+    </message>
+    <message>
+        <source>No node can win, because too many are down.</source>
+        <translation>宕机的节点太多，没有节点能当选。</translation>
+    </message>
+    <message>
+        <source>No entry is in the log of every possible leader.</source>
+        <translation>没有任何日志项存在于每个可能的 Leader 的日志中。</translation>
+    </message>
+    <message>
+        <source>Every possible leader has the entries up to index %1.</source>
+        <translation>每个可能的 Leader 都拥有直到索引 %1 的日志项。</translation>
+    </message>
+    <message>
+        <source>Every possible leader has the transactions up to %1.</source>
+        <translation>每个可能的 Leader 都拥有直到 %1 的事务。</translation>
     </message>
 </context>
 <context>
@@ -16431,6 +16423,30 @@ token (czxid) %4</source>
         <source>the run is from the newer release %1, and this is Quorumscope %2: %3</source>
         <translation>这次运行由更新的版本 %1 保存，而当前是 Quorumscope %2：%3</translation>
     </message>
+    <message>
+        <source>the node has voted for node %1 in term %2, but that node has not voted for itself. A candidate votes for itself before it asks for votes</source>
+        <translation>该节点在任期 %2 投票给了节点 %1，但那个节点没有投票给自己。Candidate 先投票给自己，再请求投票</translation>
+    </message>
+    <message>
+        <source>the node is in term %1, but no node has voted for itself in that term. Only a candidate starts a new term</source>
+        <translation>该节点处于任期 %1，但没有节点在该任期投票给自己。只有 Candidate 才会开始新的任期</translation>
+    </message>
+    <message>
+        <source>entry %1 has term %2, but no node can have won that term. The winner needs the entries before that term, and votes from a majority whose logs were not newer</source>
+        <translation>第 %1 项属于任期 %2，但没有节点可能在该任期当选。当选者必须拥有该任期之前的日志项，并得到日志不比它新的多数派的投票</translation>
+    </message>
+    <message>
+        <source>entry %1 is %2, which is the start of an epoch and no transaction. Give the last transaction as the log, and the epoch as currentEpoch</source>
+        <translation>第 %1 项是 %2，它是 epoch 的起点，而不是事务。请在日志中填写最后一个事务，在 currentEpoch 中填写该 epoch</translation>
+    </message>
+    <message>
+        <source>the log or currentEpoch has epoch %1, but epoch %2 began after %3, and this log has %4 in that place. An epoch begins with a committed history, which all later epochs keep</source>
+        <translation>日志或 currentEpoch 含有 epoch %1，但 epoch %2 开始于 %3 之后，而此日志在该位置是 %4。epoch 从已提交的历史开始，之后的所有 epoch 都会保留这段历史</translation>
+    </message>
+    <message>
+        <source>the log has epoch %1, which began after %2, but no quorum can have a currentEpoch of at least that. A leader proposes only after a quorum has stored its epoch and exactly its history</source>
+        <translation>日志含有开始于 %2 之后的 epoch %1，但不可能有多数派的 currentEpoch 达到该值。只有多数派保存了 Leader 的 epoch 以及与它完全相同的历史之后，Leader 才会提议</translation>
+    </message>
 </context>
 <context>
     <name>PlaybackController</name>
@@ -16497,6 +16513,10 @@ token (czxid) %4</source>
     <message>
         <source>Play (Space)</source>
         <translation>播放（空格键）</translation>
+    </message>
+    <message>
+        <source>The lesson is waiting for you. Let the time run in a branch (Space).</source>
+        <translation>课程正在等待你。让时间在分支中继续（空格键）。</translation>
     </message>
 </context>
 <context>
@@ -20724,6 +20744,13 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>StageTree</name>
+    <message>
+        <source>Znode tree</source>
+        <translation>znode 树</translation>
+    </message>
+</context>
+<context>
     <name>StartContent</name>
     <message>
         <source>step %1 of %2</source>
@@ -20888,10 +20915,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Nodes %1 accept writes. Each write needs %2 of them.</source>
-        <translation>节点 %1 可以接受写入，每次写入需要其中 %2 个节点参与。</translation>
-    </message>
-    <message>
         <source>Node %1 accepts writes on its own.</source>
         <translation>节点 %1 可以独立接受写入。</translation>
     </message>
@@ -20950,6 +20973,22 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 can get no quorum, because too many nodes have joined a later election.</source>
         <translation>太多节点已参与更新的选举，节点 %1 无法获得多数派。</translation>
+    </message>
+    <message>
+        <source>Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.</source>
+        <translation>节点 %1 是 Leader。磁盘、链路或节点变慢或出现故障，写入可能停滞。</translation>
+    </message>
+    <message>
+        <source>Writes may stall because of a slow or faulty disk, link or node.</source>
+        <translation>磁盘、链路或节点变慢或出现故障，写入可能停滞。</translation>
+    </message>
+    <message>
+        <source>Node %1 accepts writes. Each write needs %2 nodes.</source>
+        <translation>节点 %1 可以接受写入，每次写入需要 %2 个节点参与。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 accept writes. Each write needs %2 nodes.</source>
+        <translation>节点 %1 可以接受写入，每次写入需要 %2 个节点参与。</translation>
     </message>
 </context>
 <context>
@@ -21233,25 +21272,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>TaskCard</name>
-    <message>
-        <source>Try it: %1</source>
-        <translation>动手试试：%1</translation>
-    </message>
-    <message>
-        <source>Done.</source>
-        <translation>已完成。</translation>
-    </message>
-    <message>
-        <source>Select an answer above first.</source>
-        <translation>请先在上方选择一个答案。</translation>
-    </message>
-    <message>
-        <source>Paused until you complete the task.</source>
-        <translation>模拟已暂停，请完成任务。</translation>
-    </message>
-</context>
-<context>
     <name>TaskHintOverlay</name>
     <message>
         <source>Double-click its %1</source>
@@ -21264,6 +21284,81 @@ token (czxid) %4</source>
     <message>
         <source>Click ··· &gt; %1</source>
         <translation>单击 ··· &gt; %1</translation>
+    </message>
+</context>
+<context>
+    <name>TaskText</name>
+    <message>
+        <source>If %1 fails, it leaves %2 of %3 voters, which is not a quorum.</source>
+        <translation>如果%1发生故障，%3 个投票节点中只剩 %2 个，无法构成多数派。</translation>
+    </message>
+    <message>
+        <source>Replaying the same moves...</source>
+        <translation>正在重放同样的操作…</translation>
+    </message>
+    <message>
+        <source>Playing a solution...</source>
+        <translation>正在播放一种解法…</translation>
+    </message>
+    <message>
+        <source>Replay, move %1: %2</source>
+        <translation>重放第 %1 步：%2</translation>
+    </message>
+    <message>
+        <source>Solution, move %1: %2</source>
+        <translation>解法第 %1 步：%2</translation>
+    </message>
+    <message>
+        <source>Paused until you select an answer.</source>
+        <translation>模拟已暂停，请选择一个答案。</translation>
+    </message>
+    <message>
+        <source>Done.</source>
+        <translation>已完成。</translation>
+    </message>
+    <message>
+        <source>Paused until you complete the task.</source>
+        <translation>模拟已暂停，请完成任务。</translation>
+    </message>
+    <message>
+        <source>Moves so far: %1.</source>
+        <translation>已走 %1 步。</translation>
+    </message>
+    <message>
+        <source>The same moves did not reach the goal. You can keep trying.</source>
+        <translation>同样的操作没有达成目标。你可以继续尝试。</translation>
+    </message>
+    <message>
+        <source>The goal can no longer be reached. Undo a move, or start over.</source>
+        <translation>目标已无法达成。请撤销一步或重新开始。</translation>
+    </message>
+    <message>
+        <source>The goal was reached even with the rule on. Moves: %1.</source>
+        <translation>即使开启了规则，目标仍然达成了。共 %1 步。</translation>
+    </message>
+    <message>
+        <source>The solution has reached the goal. Moves: %1.</source>
+        <translation>解法已达成目标。共 %1 步。</translation>
+    </message>
+    <message>
+        <source>Solved. Moves: %1.</source>
+        <translation>已完成。共 %1 步。</translation>
+    </message>
+    <message>
+        <source>No invariant has been violated in this run.</source>
+        <translation>本次运行没有违反任何不变式。</translation>
+    </message>
+    <message>
+        <source>Invariants violated in this run: %1. See the Rules panel.</source>
+        <translation>本次运行违反了 %1 条不变式。请查看“规则”面板。</translation>
+    </message>
+    <message>
+        <source>Moves that were no longer possible: %1 of %2.</source>
+        <translation>%2 步中有 %1 步已无法执行。</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2: %3</source>
+        <translation>提示 %1（共 %2 条）：%3</translation>
     </message>
 </context>
 <context>
@@ -25020,6 +25115,37 @@ token (czxid) %4</source>
     <message>
         <source>Server %1</source>
         <translation>服务器 %1</translation>
+    </message>
+</context>
+<context>
+    <name>WhatIfBox</name>
+    <message>
+        <source>Undo my move</source>
+        <translation>撤销我的操作</translation>
+    </message>
+    <message>
+        <source>Return to the moment before your last move (Ctrl+Z)</source>
+        <translation>回到上一步操作之前的时刻（Ctrl+Z）</translation>
+    </message>
+    <message>
+        <source>The lesson is at step %1.</source>
+        <translation>课程进行到第 %1 步。</translation>
+    </message>
+    <message>
+        <source>What if? You left the lesson at step %1.</source>
+        <translation>如果换个做法呢？你在第 %1 步离开了课程。</translation>
+    </message>
+    <message>
+        <source>The lesson has paused at step %1. Press Space to let the time run in a branch.</source>
+        <translation>课程在第 %1 步暂停。按空格键可让时间在分支中继续。</translation>
+    </message>
+    <message>
+        <source>Return to step %1</source>
+        <translation>返回第 %1 步</translation>
+    </message>
+    <message>
+        <source>Show the lesson</source>
+        <translation>显示课程</translation>
     </message>
 </context>
 <context>
