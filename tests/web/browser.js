@@ -105,9 +105,14 @@ export class Tab {
 
   waitUntil(expression) { return waitFor(expression, () => this.page.evaluate(expression)); }
 
+  async controls() { return JSON.parse(await this.page.evaluate("JSON.stringify(application.visibleControls())")); }
+
+  /** Waits until a control that findAll() returns for `key` has the keyboard focus. */
+  findFocused(key) { return waitFor(`the focus in ${key}`, async () => (await this.findAll(key)).find(each => each.hasFocus)); }
+
   /** Returns the enabled controls with this object name or class name, or with a text that matches this pattern. */
   async findAll(key) {
-    const all = JSON.parse(await this.page.evaluate("JSON.stringify(application.visibleControls())"));
+    const all = await this.controls();
     return all.filter(each => key.test?.(each.text) ?? [each.name, each.type.replace(/^.*::/, "")].includes(key))
         .sort((a, b) => a.y - b.y || a.x - b.x);
   }

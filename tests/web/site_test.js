@@ -258,3 +258,83 @@ test("a frame and plain HTTP are explained, and a trainer's HTTPS server works",
   await tab.open(`http://classroom.test:${server.port}/#explore`);
   await findLeader();
 });
+
+const selectZnode = async () => {
+  const rows = await tab.find("znodeTree");
+  await tab.page.mouse.click(rows.x + 60, rows.y + 35);
+  return rows;
+};
+
+const openZnodeMenu = async () => {
+  const rows = await selectZnode();
+  await tab.page.mouse.click(rows.x + 60, rows.y + 35, {button: "right"});
+};
+
+test("every dialog takes the keyboard without a click", async () => {
+  await tab.open(server.url + "#explore");
+  await findLeader();
+  await tab.click("showOptions", /^Branch from here/);
+
+  // Each row has the clicks that open a dialog, the control that must have the focus, and whether that is a text field.
+  const dialogs = [
+    [["mainMenu", /^File$/, /^New ensemble/], "newVoters"],
+    [["mainMenu", /^File$/, "setUpState"], "givenRaft"],
+    [["mainMenu", /^File$/, "exportView"], "exportSave"],
+    [["mainMenu", /^Edit$/, /^Settings/], "settingsTheme"],
+    [["mainMenu", /^Ensemble$/, "transportRunUntil"], "untilWhat"],
+    [["mainMenu", /^Ensemble$/, "addCaption"], "QLineEdit", true],
+    [["mainMenu", /^Help$/, /^Keyboard shortcuts/], "shortcutSearch", true],
+    [["mainMenu", /^Help$/, /^About/], /^OK$/],
+    [["timeBranch", /^Rename/], "QLineEdit", true],
+    [["timeBranch", /^Delete/], /^Cancel$/],
+    [[openZnodeMenu, "znodeCreate"], "newZnodeName", true],
+    [[openZnodeMenu, "znodeDelete"], /^Cancel$/],
+    [[openZnodeMenu, "znodeAcl"], "aclEntries"],
+    [[openZnodeMenu, "znodeAcl", "aclAdd"], "aclUser", true],
+    [[openZnodeMenu, "znodeAcl", "aclSignIn"], "signInUser", true],
+  ];
+  for (const [steps, control, takesText] of dialogs) {
+    for (const step of steps) await (step instanceof Function ? step() : tab.click(step));
+    await tab.findFocused(control);
+    if (takesText) {
+      await tab.page.keyboard.type("test");
+      await waitFor(`the text in ${control}`, async () => (await tab.findFocused(control)).text === "test");
+    }
+    await waitFor("the dialogs to close", async () => {
+      await tab.page.keyboard.press("Escape");
+      return !(await tab.controls()).some(each => /Dialog|MessageBox/.test(each.type));
+    });
+  }
+
+  await tab.click("timeBranch", /^Delete/);
+  await tab.findFocused(/^Cancel$/);
+  await tab.page.keyboard.press("Enter");
+  await waitFor("the question to close", async () => (await tab.findAll("deleteBranch")).length === 0);
+  await tab.click("timeBranch", /^A\b/);
+  await tab.find(/^Branch A/);
+});
+
+test("typing does not change the read-only editor", async () => {
+  await tab.open(server.url + "#explore");
+  await findLeader();
+  await tab.click("largeWrite");
+  await tab.find(/committed|succeeded/i);
+  await selectZnode();
+  await tab.click("znodeEdit", "timePrevious");
+  await tab.find("timeLive");
+  await tab.click("znodeData");
+  const before = (await tab.findFocused("znodeData")).text;
+
+  await tab.page.keyboard.type("test");
+  await tab.page.keyboard.sendCharacter("试");
+  await tab.find("timeLive");
+  assert.equal((await tab.findFocused("znodeData")).text, before);
+});
+
+test("a new language applies after a restart", async () => {
+  await tab.open(server.url + "?lang=en#explore");
+  await tab.click("mainMenu", /^Edit$/, /^Settings/, "settingsLanguage");
+  for (const key of ["End", "Enter"]) await tab.page.keyboard.press(key);
+  await tab.click("settingsRestart");
+  await tab.find(/^写入/);
+});

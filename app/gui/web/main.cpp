@@ -83,8 +83,8 @@ std::string traceHashes(const val& file) {
     return backend::traceHashesOf(textOf(file));
 }
 
-/// For tests/web: returns the name, text and position of each enabled widget and menu item that is visible. A browser
-/// sees only a canvas.
+/// For tests/web: returns the name, text, position and focus of each enabled widget and menu item that is visible. A
+/// browser sees only a canvas.
 val visibleControls() {
     val out = val::array();
     for (const QWidget* widget : QApplication::allWidgets()) {
@@ -95,7 +95,9 @@ val visibleControls() {
             val item = QRectF(widget->mapToGlobal(box.topLeft()), box.size()).toDOMRect().call<val>("toJSON");
             item.set("type", std::string(object.metaObject()->className()));
             item.set("name", object.objectName().toStdString());
-            item.set("text", object.property("text").toString().remove(u'&').toStdString());
+            const QString text = object.property("text").toString() + object.property("plainText").toString();
+            item.set("text", QString(text).remove(u'&').toStdString());
+            item.set("hasFocus", &object == QApplication::focusWidget());
             if (!box.isEmpty()) out.call<void>("push", item);
         };
 
