@@ -85,13 +85,9 @@ public:
         if (const QString leaders = severalLeadersText(index); !leaders.isEmpty()) return leaders;
 
         const ClusterState& state = index.shownState();
-        const NodeId leader = state.leader();
-        const NodeSet linked = leader ? reachableVoters(leader, state) : NodeSet();
-        const bool canCommit = leader && linked.contains(leader) && index.membership().isQuorum(linked);
-        if (!isBasicRaft(index) || !canCommit || state.nodes().size() == 1) return writeAvailabilityText(state);
-
-        return unlessSuperseded(tr("Node %1 is the leader. Its followers redirect clients to it.").arg(leader.value),
-                                leader, state);
+        if (!isBasicRaft(index) || !canLeaderCommit(state) || state.nodes().size() == 1)
+            return writeAvailabilityText(state);
+        return tr("Node %1 is the leader. Its followers redirect clients to it.").arg(state.leader().value);
     }
 
     std::optional<CaptionText> format() const {

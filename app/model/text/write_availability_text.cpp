@@ -13,8 +13,9 @@ namespace qs::model {
 
 namespace {
 
-/// A voter that is down counts as a supporter, because it may restart with the epoch, ballot or term that it had.
-bool isSuperseded(NodeId leader, const ClusterState& state) {
+/// Returns whether too few of `voters` can still follow the leader. One that is down counts as a supporter, because it
+/// may restart with the epoch, ballot or term that it had.
+bool isSuperseded(NodeId leader, NodeSet voters, const ClusterState& state) {
     const NodeState& own = state.node(leader);
     if (own.role != trace::Role::Leading || leaderCommitsAlone(state)) return false;
 
@@ -23,7 +24,7 @@ bool isSuperseded(NodeId leader, const ClusterState& state) {
     if (!traits.hasRequestLog && !own.isServing) return false;
 
     NodeSet supporters;
-    for (const NodeId voter : state.membership().voters.nodes()) {
+    for (const NodeId voter : voters.nodes()) {
         const bool hasMovedOn =
             traits.hasBallots ? ballotOf(state.node(voter)) > ballotOf(own) : state.node(voter).term > own.term;
         if (!hasMovedOn) supporters.insert(voter);
@@ -39,6 +40,10 @@ bool canStallWrites(const trace::ActiveFault& fault) {
 
     constexpr std::array Blocking{Hold, Clog, DiskHeld, DiskFull, DiskFailing, DiskNoFiles};
     return std::ranges::contains(Blocking, fault.kind) && !isForPresentation(fault);
+}
+
+bool mayStall(const ClusterState& state) {
+    return std::ranges::any_of(state.faults().all(), canStallWrites);
 }
 
 class StatusFormatter {
@@ -68,9 +73,9 @@ public:
         }
 
         const NodeSet served = servedBy(leader);
-        if (isSuperseded(leader, m_state)) return supersededText(leader);
+        if (isSuperseded(leader, linked, m_state)) return supersededText(leader);
         if (!m_membership.isQuorum(served) && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
-        if (mayStall())
+        if (mayStall(m_state))
             return tr("Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.")
                 .arg(leader.value);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
@@ -84,8 +89,6 @@ public:
     }
 
 private:
-    bool mayStall() const { return std::ranges::any_of(m_state.faults().all(), canStallWrites); }
-
     QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
@@ -96,7 +99,7 @@ private:
             if (reachableVoters(node, m_state).size() >= needed) writers.insert(node);
 
         if (writers.empty()) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
-        if (mayStall()) return tr("Writes may stall because of a slow or faulty disk, link or node.");
+        if (mayStall(m_state)) return tr("Writes may stall because of a slow or faulty disk, link or node.");
         if (needed > 1) {
             const QString text = writers.size() == 1 ? tr("Node %1 accepts writes. Each write needs %2 nodes.")
                                                      : tr("Nodes %1 accept writes. Each write needs %2 nodes.");
@@ -120,7 +123,8 @@ private:
             const NodeState& node = m_state.node(id);
             const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state));
             hasConnectedQuorum = hasConnectedQuorum || reaches;
-            if (reaches && node.role == trace::Role::Leading && !isSuperseded(id, m_state)) elected = id;
+            if (reaches && node.role == trace::Role::Leading && !isSuperseded(id, m_membership.voters, m_state))
+                elected = id;
         }
 
         if (!m_membership.isQuorum(running))
@@ -167,12 +171,20 @@ QString writeAvailabilityText(const ClusterState& state) {
     return StatusFormatter(state).text();
 }
 
+bool canLeaderCommit(const ClusterState& state) {
+    const NodeId leader = state.leader();
+    if (!leader || state.node(leader).isFrozen || mayStall(state)) return false;
+
+    const NodeSet linked = reachableVoters(leader, state);
+    return state.membership().isQuorum(linked) && !isSuperseded(leader, linked, state);
+}
+
 bool leaderCommitsAlone(const ClusterState& state) {
     return state.paxos().rules().variant.isOff(Rule::ZabCommitQuorum);
 }
 
 QString unlessSuperseded(const QString& prospect, NodeId leader, const ClusterState& state) {
-    return isSuperseded(leader, state) ? StatusFormatter::supersededText(leader) : prospect;
+    return isSuperseded(leader, state.membership().voters, state) ? StatusFormatter::supersededText(leader) : prospect;
 }
 
 QString allVotersText(const Membership& membership) {

@@ -10,6 +10,9 @@ namespace qs::model {
 /// Returns one sentence that names the leader and the nodes that accept writes.
 QString writeAvailabilityText(const ClusterState& state);
 
+/// Returns whether the serving leader can reach a quorum that will follow it, and no other fault stands in its way.
+bool canLeaderCommit(const ClusterState& state);
+
 /// Returns whether a serving leader needs no quorum to commit, because that rule is off.
 bool leaderCommitsAlone(const ClusterState& state);
 

@@ -27,6 +27,12 @@ struct FaultyEnsemble : test::SimulatedRun {
     QString status() const { return writeAvailabilityText(index.shownState()); }
 };
 
+simulator::SimulatorConfig storeWith(const StoreRules& rules) {
+    simulator::SimulatorConfig out{.protocol = Protocol::Eventual};
+    out.eventualSettings.rules = rules;
+    return out;
+}
+
 }  // namespace
 
 class TestFaultCaptions : public QObject {
@@ -53,12 +59,12 @@ private slots:
     }
 
     void storeAcceptsWritesOnlyWhereWriteQuorumIsReachable() {
-        FaultyEnsemble store({.protocol = Protocol::Eventual, .eventualSettings = {.rules = {2, 2}}});
+        FaultyEnsemble store(storeWith({.readQuorum = 2, .writeQuorum = 2}));
         QCOMPARE(store.captionAfter("cut 3<->all").explanation,
                  u"Nodes 1 and 2 accept writes. Each write needs 2 nodes."_s);
         QVERIFY(store.captionAfter("cut 1->2").explanation.startsWith(u"Writes are unavailable"));
 
-        FaultyEnsemble strict({.protocol = Protocol::Eventual, .eventualSettings = {.rules = {1, 3}}});
+        FaultyEnsemble strict(storeWith({.writeQuorum = 3}));
         QCOMPARE(strict.captionAfter("cut 2<->3").explanation, u"Node 1 accepts writes. Each write needs 3 nodes."_s);
     }
 
@@ -70,6 +76,18 @@ private slots:
                 QVERIFY2(ensemble.status().contains(u"Writes may stall"), qPrintable(ensemble.status()));
             }
         }
+    }
+
+    /// The crashed successor is no supporter, although a restart might make it one.
+    void deposedLeaderAcceptsNoWritesAfterItsSuccessorCrashes() {
+        FaultyEnsemble ensemble({.protocol = Protocol::Raft, .variant = ProtocolVariant::basic()});
+        const NodeId deposed = ensemble.leader();
+        ensemble.execute("cut leader<->all");
+        QVERIFY(ensemble.passUntil([&] { return ensemble.leader() != deposed; }));
+        ensemble.pass(100ms);
+        ensemble.execute("heal all");
+        const QString explanation = ensemble.captionAfter("kill leader").explanation;
+        QVERIFY2(explanation.contains(u"can get no quorum"), qPrintable(explanation));
     }
 
     /// No time passes between the commands, as in a paused run.
