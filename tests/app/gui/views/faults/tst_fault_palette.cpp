@@ -229,6 +229,17 @@ private slots:
         QVERIFY(!faults.index.isLinkCut(rules.proposers.nodes().back(), majorityAcceptor));
     }
 
+    /// A saved run and a branch consist of the texts of the commands.
+    void partitionCanBeSaved() {
+        for (const simulator::SimulatorConfig& config : {simulator::SimulatorConfig{.observerCount = 1},
+                                                         simulator::SimulatorConfig{.protocol = Protocol::Paxos}}) {
+            ShownPalette faults(config);
+            const command::Command cut = faults.shape(NetworkShape::Partition).commands.at(0);
+            const Result<command::Command> parsed = command::parse(command::format(cut));
+            QVERIFY2(parsed && *parsed == cut, command::format(cut).c_str());
+        }
+    }
+
     void bridgeRingAndChainReplaceEachOther() {
         ShownPalette faults({.voterCount = 5});
         QCOMPARE(faults.linksIn(NetworkShape::Bridge), u"1-2 1-3 2-3 3-4 3-5 4-5"_s);
