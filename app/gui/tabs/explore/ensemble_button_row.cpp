@@ -46,9 +46,12 @@ const model::ClusterState& EnsembleButtonRow::targetState() const {
 }
 
 void EnsembleButtonRow::partition(views::NetworkShape shape) {
-    const views::NetworkShapePlan plan = views::planNetworkShape(shape, targetState(), m_context.sink);
-    if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
-    m_context.sink.submitAll(plan.commands);
+    // A branch that starts at a command includes its effects, which the displayed state lacks.
+    m_context.sink.whenLive([this, shape] {
+        const views::NetworkShapePlan plan = views::planNetworkShape(shape, targetState(), m_context.sink);
+        if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
+        m_context.sink.submitAll(plan.commands);
+    });
 }
 
 void EnsembleButtonRow::refreshPartitionButton() {

@@ -2,6 +2,7 @@
 
 #include <QAction>
 #include <QMenu>
+#include <algorithm>
 
 #include "app/gui/tabs/explore/keep_writing_action.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -95,10 +96,15 @@ void ZabButtonRow::refreshWriteButton() {
 }
 
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
-    const bool isLeaderless = m_context.run.index.liveState().isLeaderless();
-    const QString noLeaderReason = targetState().leader() || isLeaderless ? QString() : tr("There is no leader.");
+    const model::ClusterState& state = targetState();
+    QString noTargetReason = state.leader() ? QString() : tr("There is no leader.");
+    if (state.isLeaderless()) {
+        const bool hasTarget = std::ranges::any_of(state.nodes(), [](const auto& each) { return each.second.isAlive; });
+        noTargetReason = hasTarget ? QString() : tr("No node is running.");
+    }
+
     refreshWriteButton();
-    ui::setAvailability(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason,
+    ui::setAvailability(*m_crash, historyReason.isEmpty() ? noTargetReason : historyReason,
                         model::commandText(CrashLeader));
 }
 

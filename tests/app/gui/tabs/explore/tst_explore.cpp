@@ -178,6 +178,27 @@ private slots:
         QCOMPARE(status(), u"2 active fault(s)"_s);
     }
 
+    void crashIsDisabledWhenWholeStoreIsDown() {
+        test::RunWithWriter store({.protocol = Protocol::Eventual});
+        ZabButtonRow row(store.context, store.writer);
+        QVERIFY(test::child(row, "largeCrash").isEnabled());
+
+        store.execute("kill all");
+        emit store.live.refreshRequested();
+        QVERIFY(!test::child(row, "largeCrash").isEnabled());
+    }
+
+    void writeMenuOffersAddedNode() {
+        test::RunWithWriter ensemble;
+        ZabButtonRow row(ensemble.context, ensemble.writer);
+        const QMenu& menu = test::child<QMenu>(test::child(row, "largeWrite"));
+        const qsizetype itemCount = menu.actions().size();
+
+        ensemble.execute("add-server");
+        ensemble.pass(3s);
+        QCOMPARE(menu.actions().size(), itemCount + 1);
+    }
+
     void historyStatusDescribesLiveRun() {
         test::RunWithWriter ensemble;
         ZabButtonRow row(ensemble.context, ensemble.writer);
