@@ -253,6 +253,9 @@ std::optional<Finding> findFalseClaim(test::LiveWindow& app, backend::SimulatorR
     const model::TraceIndex& index = app.index();
     const model::ClusterState& shown = index.shownState();
 
+    if (const auto saved = run.toScenario(); !saved)
+        return Finding{u"the run cannot be saved or branched"_s, toQString(saved.error().message())};
+
     // The cursor can rest between a command and its effects, where the simulator cannot.
     const bool endsStep =
         index.records().contains(shown.seq()) && index.records().endOfStep(shown.seq()) == shown.seq();

@@ -50,7 +50,7 @@ QString nameOf(const QWidget& widget) {
 }
 
 bool isInLesson(const QWidget* widget) {
-    static const QRegularExpression lessonParts(u"LessonPanel|Exercise|TaskCard"_s);
+    static const QRegularExpression lessonParts(u"LessonPanel|Exercise|TaskCard|WhatIf"_s);
     for (; widget; widget = widget->parentWidget())
         if (QString::fromLatin1(widget->metaObject()->className()).contains(lessonParts)) return true;
     return false;
@@ -299,7 +299,8 @@ std::vector<Control> controlsOf(QWidget& window, bool keepsEnsemble, QSet<QStrin
     std::vector<Control> out = ControlFinder(front).find(window);
 
     std::erase_if(out, [&](const Control& control) {
-        const bool isOutside = control.name.contains(OutsideControls) || control.name.section(u' ', 1).contains(OutsideButtons);
+        const bool isOutside =
+            control.name.contains(OutsideControls) || control.name.section(u' ', 1).contains(OutsideButtons);
         if (isOutside) excluded.insert(control.name);
         return isOutside || (keepsEnsemble && control.name.contains(ReplacingControls));
     });

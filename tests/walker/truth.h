@@ -10,7 +10,7 @@ namespace qs::walker {
 class Truth {
 public:
     /// Copies the simulator of `run`, or replays the run up to an earlier `moment`, which must end a step. Returns
-    /// nullopt if that replay would take too long.
+    /// nullopt if that replay would take too long. Requires: the run can be saved.
     static std::optional<Truth> at(backend::SimulatorRun& run, const Cursor& moment);
 
     const simulator::Simulator& simulator() const { return m_simulator; }
