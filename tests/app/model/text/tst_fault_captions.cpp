@@ -96,8 +96,8 @@ private slots:
         ensemble.executeEach({"cut 1<->2", "heal 1<->2", "cut 3<->4"});
         QCOMPARE(ensemble.index.captions().captions().back().as<caption::LinksCut>()->links.size(), 2UZ);
 
-        ensemble.execute("cut 1<->2");
-        QCOMPARE(ensemble.titleAfter("heal 3<->4"), u"1 link healed"_s);
+        ensemble.executeEach({"cut 1<->2", "heal 3<->4"});
+        QCOMPARE(ensemble.index.captions().captions().back().as<caption::LinksHealed>()->links.size(), 2UZ);
     }
 
     void linkRecoversOnlyWhenAllDelaysAreCleared() {

@@ -87,7 +87,7 @@ private slots:
     void bothSidesOfStoreWriteAndOneWriteIsLost() {
         QFETCH(bool, exists);
         test::RunWithWriter store({.protocol = Protocol::Eventual});
-        if (exists) store.executeEach({"client ada at 2", "client ada: create /hello old"}, 1s);
+        if (exists) store.executeEach({"client ada at 2", "client ada: create /hello 1"}, 1s);
 
         store.execute("cut 3<->all");
         for (const NodeId node : {NodeId(), NodeId{3}}) {
