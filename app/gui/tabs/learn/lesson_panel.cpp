@@ -367,7 +367,7 @@ void LessonPanel::refreshChoices() {
         button.setVerdict(verdict);
         button.setChecked(isChosen);
         button.setEnabled(acceptsAnswer);
-        button.setVisible(stage != Stage::Finished);
+        button.setVisible(stage != Stage::Finished && !m_lesson.isLeft());
     }
 }
 
@@ -394,7 +394,7 @@ void LessonPanel::refreshText() {
     QString verdict;
     QString text;
     if (m_lesson.isLeft()) {
-        text = tr("The ensemble now follows your moves, in a branch that is kept when you return.");
+        text = tr("The ensemble now runs in a branch. Your moves stay there when you return to the lesson.");
     } else if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
         verdict = tr("You are viewing history. Press Page Down or Ctrl+End to continue.");
     } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
@@ -490,7 +490,7 @@ void LessonPanel::collapseToFit() {
     const Stage stage = m_lesson.position().stage;
     const LessonPage* page = m_lesson.page();
     m_question->setVisible(!m_question->text().isEmpty());
-    if (!page || stage == Stage::Failed) return;
+    if (!page || stage == Stage::Failed || m_lesson.isLeft()) return;
     if (stage == Stage::Finished) return m_area->verticalScrollBar()->setValue(0);
 
     QList<QWidget*> otherChoices;

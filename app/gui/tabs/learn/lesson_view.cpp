@@ -36,7 +36,8 @@ LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, c
     connect(&context.run.index, &model::TraceIndex::updated, this, &LessonView::showLock);
     connect(&context.run.index, &model::TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
     connect(&context.live, &model::LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
-    showLock();
+    // Queued, because the window reacts to a change of the main view, and does not have this view yet.
+    QMetaObject::invokeMethod(this, &LessonView::showLock, Qt::QueuedConnection);
     ui::onFontChange(this, [this] { updatePanel(); });
 }
 

@@ -371,8 +371,8 @@ private slots:
             QVERIFY(student.run().clients.requests.clients().empty());
         }
 
-        QVERIFY(student.letsLessonDoTask());
-        for (const char* crash : {"kill 1", "kill 3"}) {
+        QVERIFY(student.letsLessonDoTask() && student.goesToNextStep() && student.answers());
+        for (const char* crash : {"kill 3", "kill 1"}) {
             QVERIFY(student.goesToNextStep() && student.answers());
             student.submit(crash);
             QVERIFY(student.reaches(Stage::Explanation));
@@ -391,16 +391,16 @@ private slots:
             return std::ranges::all_of(std::array{1, 2, 3},
                                        [&](int each) { return student.isAlive(each) == (each != node); });
         };
-        QVERIFY(student.opens(u"two_of_three"_s, 2) && student.answers());
+        QVERIFY(student.opens(u"two_of_three"_s, 3) && student.answers());
         student.submit("kill " + std::to_string(node));
         QVERIFY(student.reaches(Stage::Explanation) && student.goesToNextStep());
 
         QVERIFY(student.answers() && student.letsLessonDoTask());
         QVERIFY(student.restartsByButton("lessonBack"));
-        QCOMPARE(student.position().pageNumber, 3UZ);
+        QCOMPARE(student.position().pageNumber, 4UZ);
         QVERIFY(isOnlyOneDown());
 
-        QVERIFY(student.opens(u"two_of_three"_s, 3));
+        QVERIFY(student.opens(u"two_of_three"_s, 4));
         EVENTUALLY_VERIFY(isOnlyOneDown());
     }
 
@@ -430,7 +430,7 @@ private slots:
         Student student;
         const auto leavesAndReturns = [&student] {
             const LessonPosition before = student.position();
-            student.submit("skew all 1ms");
+            student.submit("drift all 1001");
             const bool isManual = student.live().speedSetting().manualDelivery;
             if (!student.hasLeftLesson() || !(isManual || student.seesTimePass())) return false;
             if (!student.restartsByButton("whatIfReturn") || student.lesson().isLeft()) return false;
