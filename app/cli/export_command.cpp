@@ -94,8 +94,7 @@ ExportParser::ExportParser(Command program, DisplayOptions& display)
                         exportTime(out.from));
     m_command.addOption("--to", "TIME", "The end of the span (default: the end of the run)", exportTime(out.to));
 
-    m_command.addFlag("--window", "Export a screenshot of the whole window, at the time --at of a scenario",
-                      m_wantsWindow);
+    m_command.addFlag("--window", "Export a screenshot of the whole window, for a scenario", m_wantsWindow);
     m_command.addOption("--size", "WxH", "The size of that window (default: 1440x900)", windowSize(out.windowSize));
 
     m_command.addFlag("--worksheet", "Export a lesson's questions and answers as PDF", m_wantsWorksheet);
@@ -142,7 +141,6 @@ void ExportParser::checkSource(const ExportOptions& options) const {
     if (const auto error = checkScenarioName(options.source, "file, cluster").failure())
         throw UsageError{toQString(error->message())};
 
-    requireThat(!m_wantsWindow || !options.at.isEmpty(), u"--window requires --at"_s);
     requireThat(
         options.content != ExportContent::BugReport,
         u"a page for a bug report requires a recording or a cluster; export a scenario as .png, .svg, .pdf or .mmd"_s);

@@ -71,6 +71,25 @@ class Export(unittest.TestCase):
         self.assertEqual(pictures[""], pictures['view branch "crash"'])
         self.assertNotEqual(pictures[""], pictures['view branch "freeze"'])
 
+    def test_window_shows_the_saved_view(self):
+        def picture_of(view, *options):
+            with open(self.path("run.scenario"), "w", encoding="ascii") as file:
+                file.write(SCENARIO + "view " + view)
+            return output_of("identify", "-format", "%#", self.export("a.png", "--window", *options))
+
+        views = ["tab explore", 'beside "freeze"', "versus raft", "at 1500ms", "tab recipes", "tab debug", "sequence",
+                 "path=/b"]
+        self.assertEqual(len({picture_of(view) for view in views}), len(views))
+        self.assertEqual(picture_of("at 1500ms", "--at", "2500ms"), picture_of("tab explore", "--at", "2500ms"))
+
+    def test_recipes_view_shows_the_recipe_of_the_run(self):
+        for recipe, expected in ("lock /jobs", "holds the lock"), ("registry /apps", "/apps"):
+            with open(self.path("run.scenario"), "w", encoding="ascii") as file:
+                file.write(f"at 1s recipe {recipe} clients=2\nat 4s\nview tab recipes\n")
+            text = self.svg_text(self.export("a.svg"))
+            self.assertIn(expected, text)
+            self.assertNotIn("Logs", text)
+
     def test_side_by_side_names_first_difference(self):
         text = output_of("pdftotext", self.export("a.pdf", "--beside", "freeze"), "-")
         text = unicodedata.normalize("NFKC", text)  # The font has a ligature for "ff".

@@ -17,13 +17,15 @@ namespace {
 
 /// No display, clock or thread is involved, so the image is reproducible.
 int exportWindow(const cli::ExportOptions& options, const cli::DisplayOptions& display) {
-    const VirtualTime time = parseDuration(options.at.toStdString()).value();
-    const auto scene =
-        SnapshotWindow::open({options.source, time, display.theme, display.language, options.windowSize});
-    if (!scene) return process::failWith(scene.error());
-    if (const auto& failure = (*scene)->failure()) return process::failWith(*failure, process::ExitRefused);
+    const auto file = backend::readScenario(options.source, io::PipePolicy::Allow);
+    if (!file) return process::failWith(file.error());
 
-    const QPixmap image = (*scene)->window().grab();
+    const auto played = playForExport(options, *file);
+    if (!played) return process::failWith(played.error());
+    if (played->run.failure) return process::failWith(*played->run.failure, process::ExitRefused);
+
+    const auto scene = SnapshotWindow::openView(*played, display.theme, display.language, options.windowSize);
+    const QPixmap image = scene->window().grab();
     return process::exitCodeOf(saveFile(options.outputPath, [&image](QIODevice& out) { image.save(&out, "PNG"); }));
 }
 

@@ -3,13 +3,23 @@
 #include <QEventLoop>
 #include <QFileInfo>
 
-#include "app/backend/api/branch_tree.h"
-#include "app/backend/simulator/scenario_file.h"
 #include "app/common/process/diagnostic.h"
-#include "app/common/strings/to_qstring.h"
-#include "app/gui/window/branch_controller.h"
+#include "app/gui/tabs/explore/recipes/recipe_page.h"
+#include "app/gui/ui/style/fonts.h"
 
 namespace qs::window {
+
+namespace {
+
+std::unique_ptr<QWidget> recipesForSlide(const model::ViewContext& context) {
+    const tabs::RecipeHooks noPlayer{.resume = [] {}, .fastForward = [](command::Recipe) {}};
+    auto page = std::make_unique<tabs::RecipePage>(context, std::make_shared<tabs::RecipeSelection>(), noPlayer);
+    page->setFixedSize((views::SlideSize - QSize(0, ui::CaptionBar::Height)) * ui::fontScale());
+    views::showOffScreen(*page);
+    return page;
+}
+
+}  // namespace
 
 ExportedRun::ExportedRun(const trace::EnsembleSettings& settings, const Theme& theme) : m_run(settings) {
     m_live.setAppearance({theme});
@@ -17,33 +27,18 @@ ExportedRun::ExportedRun(const trace::EnsembleSettings& settings, const Theme& t
                      [this] { m_run.seekToCursor(); });
 }
 
-void ExportedRun::showScenario(const scenario::Scenario& file, const scenario::SavedView& view,
-                               const trace::Batch& trace) {
-    constexpr bool IsFull = false;  // An export creates no branches.
-    m_live.branches().setBranches(namedHeadersOf(backend::BranchTree(file, view.branch)), view.branch, IsFull);
-    m_run.viewState.setSequenceDiagramShown(view.showsSequenceDiagram);
-    m_run.viewState.displayZnode(toQString(view.znode));
-    m_run.append(trace);
-    if (!view.rival || view.besideBranch) return;
-
-    // The rival protocol gets the same commands as the run.
-    const simulator::SimulatorConfig config = scenario::withProtocol(file.config, *view.rival);
-    m_live.branches().setProtocols({{file.config.protocol, file.config.variant}});
-    auto& rival = m_comparison.emplace(m_run, m_live, *view.rival, simulator::Simulator(config).ensembleSettings());
-    rival.context().run.append(backend::repeatCommands(trace, m_run.index.tables(), config,
-                                                       std::bind_front(&model::BranchComparison::noteRefusal, &rival)));
-    m_live.branches().setComparison(&rival);
-}
-
-void ExportedRun::showBeside(std::size_t branch, const trace::Batch& trace) {
-    m_comparison.emplace(m_run, m_live, branch).context().run.append(trace);
-    m_live.branches().setComparison(&*m_comparison);
+void ExportedRun::showScenario(const PlayedView& played) {
+    m_run.append(played.run.batch);
+    m_run.viewState.setRecipesShown(played.view.tab == "recipes" && m_run.index.traits().hasLeader);
+    m_comparison = showPlayedView(played, m_run, m_live);
 }
 
 int ExportedRun::save(const QString& path, const views::ExportRequest& request, const Cursor& cursor) {
     const model::ViewContext context{m_run, m_sink, m_live};
-    views::Slide slide(context);
+    const std::unique_ptr<QWidget> recipes = m_run.viewState.areRecipesShown() ? recipesForSlide(context) : nullptr;
+    views::Slide slide(context, recipes.get());
     m_run.viewState.setCursor(cursor.recordSeq != 0 ? cursor : views::fixedCursorAt(m_run.index, cursor.time));
+    if (recipes) emit m_live.refreshRequested();
 
     QEventLoop loop;
     views::ExportJob job(context, slide, request, path);

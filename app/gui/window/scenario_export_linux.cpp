@@ -1,6 +1,5 @@
 #include "app/gui/window/scenario_export_linux.h"
 
-#include "app/backend/api/branch_tree.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/process/diagnostic.h"
 #include "app/common/strings/translation.h"
@@ -36,38 +35,42 @@ Result<scenario::SavedView> viewFor(const cli::ExportOptions& options, const sce
     return out;
 }
 
+VirtualTime startOfSpan(const cli::ExportOptions& options) {
+    return parseDuration(options.from.toStdString()).value_or(VirtualTime());
+}
+
 }  // namespace
 
-int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& file, const Theme& theme) {
+Result<PlayedView> playForExport(const cli::ExportOptions& options, const scenario::Scenario& file) {
     const auto view = viewFor(options, file);
-    if (!view) return process::failWith(view.error());
+    QS_TRY(view);
 
-    const VirtualTime from = parseDuration(options.from.toStdString()).value_or(VirtualTime());
+    const VirtualTime from = startOfSpan(options);
     const VirtualTime until =
         parseDuration((options.at.isEmpty() ? options.to : options.at).toStdString()).value_or(VirtualTime::never());
-    if (from > until) return process::failWith("--from must not be later than --to");
+    if (from > until) return Error{{}, "--from must not be later than --to"};
 
-    const backend::BranchTree tree(file, view->branch);
-    const auto played = backend::playScenario(tree.runOf(view->branch), until);
+    auto played = playView(file, *view, until);
+    QS_TRY(played);
+
+    const VirtualTime end = played->run.batch.endTime;
+    const bool endsTooEarly = until.isNever() && end < std::max(from, view->time.value_or(VirtualTime()));
+    if (endsTooEarly && !played->run.failure)
+        return Error{file.file, "the requested time is after the end of the run, at " + toString(end)};
+    return played;
+}
+
+int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& file, const Theme& theme) {
+    const auto played = playForExport(options, file);
     if (!played) return process::failWith(played.error());
-    if (played->failure) return process::failWith(*played->failure, process::ExitRefused);
+    if (played->run.failure) return process::failWith(*played->run.failure, process::ExitRefused);
 
-    views::ExportRequest request = exportRequestFor(options, from, played->batch.endTime);
+    views::ExportRequest request = exportRequestFor(options, startOfSpan(options), played->run.batch.endTime);
     if (!file.name.text.empty()) request.title = translated(file.name);
-    if (until.isNever() && request.to < std::max(from, view->time.value_or(VirtualTime())))
-        return process::failWith(file.file + ": the requested time is after the end of the run, at " +
-                                 toString(request.to));
 
-    ExportedRun run(played->settings, theme);
-    run.showScenario(file, *view, played->batch);
-    if (view->besideBranch) {
-        const auto other = backend::playScenario(tree.runOf(*view->besideBranch), request.to);
-        if (!other) return process::failWith(other.error());
-        if (other->failure) return process::failWith(*other->failure, process::ExitRefused);
-        run.showBeside(*view->besideBranch, other->batch);
-    }
-
-    return run.save(options.outputPath, request, {view->time.value_or(request.to), view->recordSeq});
+    ExportedRun run(played->run.settings, theme);
+    run.showScenario(*played);
+    return run.save(options.outputPath, request, {played->view.time.value_or(request.to), played->view.recordSeq});
 }
 
 int exportWorksheet(const scenario::Scenario& lesson, const QString& path) {

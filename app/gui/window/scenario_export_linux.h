@@ -3,9 +3,12 @@
 
 #include "app/cli/export_command.h"
 #include "app/common/theme/theme_colors.h"
-#include "engine/simulation/scenario/scenario.h"
+#include "app/gui/window/played_view.h"
 
 namespace qs::window {
+
+/// Plays the saved view of `file`, with the branches and the times that the options ask for.
+Result<PlayedView> playForExport(const cli::ExportOptions& options, const scenario::Scenario& file);
 
 /// Both functions write the file, and return the exit code.
 int exportScenario(const cli::ExportOptions& options, const scenario::Scenario& file, const Theme& theme);

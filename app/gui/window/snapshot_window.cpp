@@ -1,7 +1,10 @@
 #include "app/gui/window/snapshot_window.h"
 
 #include <QApplication>
+#include <algorithm>
 
+#include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "engine/base/phrases.h"
 #include "engine/trace/recording/recorder.h"
@@ -17,11 +20,17 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(std::move(played).value(), settings));
 }
 
+std::unique_ptr<SnapshotWindow> SnapshotWindow::openView(const PlayedView& played, const QString& theme,
+                                                         const QString& language, QSize size) {
+    const Settings settings{
+        .scenarioPath = {}, .time = played.run.batch.endTime, .theme = theme, .language = language, .size = size};
+    std::unique_ptr<SnapshotWindow> out(new SnapshotWindow(played.run, settings));
+    out->restoreView(played);
+    return out;
+}
+
 SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Settings& settings)
-    : m_language(settings.language),
-      m_run(played.settings),
-      m_trace(std::move(played.batch)),
-      m_failure(played.failure) {
+    : m_language(settings.language), m_run(played.settings), m_trace(std::move(played.batch)) {
     m_theme.setTheme(settings.theme);
 
     const Capabilities capabilities = settings.clusterName.isEmpty() ? SimulatorCapabilities : Capabilities();
@@ -58,6 +67,23 @@ SnapshotWindow::SnapshotWindow(backend::ScenarioPlaybackResult played, const Set
     }
 
     waitForStableLayout();
+}
+
+void SnapshotWindow::restoreView(const PlayedView& played) {
+    const scenario::SavedView& view = played.view;
+    if (!view.znode.empty()) m_window->frame().panelColumn().open(QStringLiteral("znodes"));
+    m_comparison = showPlayedView(played, m_run, m_live);
+    emit m_live.displayTimeChanged();  // The other run follows this time.
+
+    const bool isInHistory = view.time && (*view.time < m_trace.endTime || view.recordSeq != 0);
+    if (isInHistory) m_run.viewState.setCursor(Cursor{*view.time, view.recordSeq});
+
+    const QString page = toQString(view.tab);
+    const auto isSavedTab = [&page](const ui::Tab& tab) { return tab.showsEnsemble && tab.name == page; };
+    if (page == u"recipes" || std::ranges::any_of(m_window->frame().tabs(), isSavedTab)) m_window->openPage(page);
+
+    waitForStableLayout();
+    if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
 }
 
 const trace::Recording& SnapshotWindow::recordedTrace() {

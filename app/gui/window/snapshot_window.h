@@ -8,6 +8,7 @@
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/strings/language_manager.h"
 #include "app/gui/window/main_window.h"
+#include "app/gui/window/played_view.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/result.h"
 
@@ -29,10 +30,11 @@ public:
     };
     /// Returns an error if the scenario cannot be read. Syntax errors include the line and column.
     static Result<std::unique_ptr<SnapshotWindow>> open(const Settings& settings);
+    /// Shows a saved view. A view that names a znode also opens the Znodes panel.
+    static std::unique_ptr<SnapshotWindow> openView(const PlayedView& played, const QString& theme,
+                                                    const QString& language, QSize size);
 
     MainWindow& window() const { return *m_window; }
-    /// Returns the error of the step that has ended the scenario early, or nullopt.
-    const std::optional<Error>& failure() const { return m_failure; }
     model::Run& run() { return m_run; }
     model::LiveStatus& liveStatus() { return m_live; }
     /// Refreshes all views and processes events until every widget has its final geometry.
@@ -40,6 +42,7 @@ public:
 
 private:
     SnapshotWindow(backend::ScenarioPlaybackResult played, const Settings& settings);
+    void restoreView(const PlayedView& played);
     const trace::Recording& recordedTrace();
 
     model::ReadOnlySink m_sink;
@@ -48,7 +51,7 @@ private:
     model::Run m_run;
     model::LiveStatus m_live;
     trace::Batch m_trace;
-    const std::optional<Error> m_failure;
+    std::unique_ptr<model::BranchComparison> m_comparison;  ///< The run that is shown side by side, or null.
     std::optional<trace::Recording> m_recording;  ///< Has m_trace. It is created when a view asks for the history.
     std::unique_ptr<MainWindow> m_window;
 };

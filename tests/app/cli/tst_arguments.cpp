@@ -261,7 +261,6 @@ private slots:
         QTest::newRow("worksheet as PNG") << u"export a.scenario --worksheet --output o.png"_s << u".pdf"_s;
         QTest::newRow("worksheet of a recording") << u"export a.qsrec --worksheet --output o.pdf"_s << u"--worksheet"_s;
         QTest::newRow("export of unknown name") << u"export qqq --output o.png"_s << u"no such file, cluster or"_s;
-        QTest::newRow("window without time") << u"export a.scenario --window --output o.png"_s << u"--at"_s;
         QTest::newRow("time without unit") << u"export a.scenario --at 3 --output o.png"_s << u"'3'"_s;
         QTest::newRow("negative time") << u"export a.scenario --at=-3s --output o.png"_s << u"'-3s'"_s;
         QTest::newRow("tiny window") << u"export a.scenario --window --at 3s --output o.png --size 1x1"_s << u"'1x1'"_s;

@@ -114,6 +114,13 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
         QTimer::singleShot(0, this, &RecipePage::fitHeader);
         updateSidePanel();
     });
+
+    // A saved run does not name the recipe that was on screen, so the page starts with one that the run uses.
+    const auto isUsed = [&index](Recipe recipe) { return index.liveState().recipes().recipeConfig(recipe) != nullptr; };
+    if (!m_shown->path.empty() || isUsed(m_shown->recipe)) return;
+
+    const auto used = std::ranges::find_if(m_recipeButtons, [&](const auto& each) { return isUsed(each.first); });
+    if (used != m_recipeButtons.end()) used->second.button->click();
 }
 
 RecipePage::~RecipePage() {
