@@ -86,9 +86,9 @@ run() {
 }
 
 show_without_display() {
-    local scenario=$root/resources/scenarios/zab_overview.scenario
+    local scenario=$root/installer/scripts/first_write.scenario
     say 'no display found (DISPLAY and WAYLAND_DISPLAY are empty); saving a screenshot instead'
     [[ $# -eq 0 ]] || say "ignoring GUI arguments: $*"
-    "$build/bin/quorumscope" export "$scenario" --window --at 3s --output "$build/zab_overview.png"
-    say "screenshot saved to $build/zab_overview.png"
+    "$build/bin/quorumscope" export "$scenario" --window --size 1280x720 --output "$build/first_write.png"
+    say "screenshot saved to $build/first_write.png"
 }
