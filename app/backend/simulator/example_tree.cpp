@@ -3,16 +3,37 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/overload.h"
+
 namespace qs::backend {
 
 namespace {
 
-/// No request depends on the other client, because another protocol repeats them at the same times, and may still be
-/// electing its leader.
-constexpr std::array ExampleRequests{
-    "client max: create /workers",   "client max: create -e -s /workers/w-", "client zoe: create /hello a",
-    "client zoe: addwatch /workers", "client max: addwatch /hello",          "client zoe: exists -w /hello",
+/// The client of the Write button writes the znode that the button changes. Neither request depends on the other,
+/// because another protocol repeats them at the same times, and may still be electing its leader.
+constexpr const char* ExampleWrite = "client you: create /hello a";
+constexpr const char* ExampleWatch = "client watcher: addwatch /hello";
+
+/// A client starts on the lowest of its nodes. The watcher avoids the writer's node, so that the notification shows
+/// when the write has reached another node.
+constexpr const char* StartWriter = "client you at all";
+constexpr const char* StartWatcher = "client watcher at all not 1";
+constexpr const char* StartWatcherOnOnlyNode = "client watcher at all";
+
+/// The commands of the example that need a session. Those of max and zoe are in the saved runs of earlier builds.
+constexpr std::array SessionCommands{
+    StartWatcher,
+    StartWatcherOnOnlyNode,
+    ExampleWatch,
+    "client max: create -e -s /workers/w-",
+    "client max: addwatch /hello",
+    "client zoe: addwatch /workers",
+    "client zoe: exists -w /hello",
 };
+
+bool supportsSessions(const simulator::SimulatorConfig& config) {
+    return traitsOf(config.protocol).hasLeader && !config.variant.isBasic();
+}
 
 /// Gives up if the configuration keeps the ensemble from making progress.
 template <class Condition>
@@ -34,35 +55,33 @@ void createExampleTree(SimulatorRun& run) {
     const auto execute = [&run](const char* text) {
         (void)run.execute(command::parse(text).value(), trace::CommandSource::Scenario);
     };
-    // The clients start on different nodes, and can fail over. A client starts on the lowest of its nodes, so only a
-    // large ensemble can leave node 1, and its one client card, to the client of the Write button.
-    const int nodeCount = simulator.config().membership().allMembers().size();
-    execute(nodeCount >= 5 ? "client zoe at all not 1,2,3" : "client zoe at all");
-    execute(nodeCount == 1 ? "client max at all" : "client max at all not 1");
-    for (const char* request : ExampleRequests) {
-        const command::Command parsed = command::parse(request).value();
-        if (isUnsupportedExampleRequest(parsed, trace::CommandSource::Scenario, simulator.config())) continue;
-
+    const auto complete = [&](const char* request) {
         execute(request);
         runExampleUntil(run, [&run] { return !run.takeResponses().empty(); });
         runExampleUntil(run, [&] { return !simulator.activity().isActive(); });
+    };
+
+    execute(StartWriter);
+    if (supportsSessions(simulator.config())) {
+        const bool hasOneNode = simulator.config().membership().allMembers().size() == 1;
+        execute(hasOneNode ? StartWatcherOnOnlyNode : StartWatcher);
     }
+
+    // A watch that is set after the write has not fired yet.
+    complete(ExampleWrite);
+    if (supportsSessions(simulator.config())) complete(ExampleWatch);
 
     // The followers learn of the last commit only from the next heartbeat.
     if (simulator.config().variant.isBasic()) runExampleUntil(run, [&] { return simulator.hasConverged(); });
 }
 
-bool isUnsupportedExampleRequest(const command::Command& command, trace::CommandSource source,
+bool isUnsupportedExampleCommand(const command::Command& command, trace::CommandSource source,
                                  const simulator::SimulatorConfig& config) {
-    const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (!request || source != trace::CommandSource::Scenario) return false;
+    if (source != trace::CommandSource::Scenario || supportsSessions(config)) return false;
+    if (!isOneOf<command::StartClient, command::ClientRequest>(command)) return false;
 
-    const bool hasSessions = traitsOf(config.protocol).hasLeader && !config.variant.isBasic();
-    if (hasSessions) return false;
-
-    const bool needsSession = request->verb != command::ClientVerb::Create || request->ephemeral;
     const auto isIt = [&command](const char* text) { return command::parse(text).value() == command; };
-    return needsSession && std::ranges::any_of(ExampleRequests, isIt);
+    return std::ranges::any_of(SessionCommands, isIt);
 }
 
 }  // namespace qs::backend

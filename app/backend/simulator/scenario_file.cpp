@@ -168,7 +168,7 @@ trace::Batch repeatCommands(const trace::Batch& run, const trace::Tables& tables
         if (!issued) continue;
         other.runUntil(record.at);
         const command::Command* command = tables.command(*issued);
-        if (command && isUnsupportedExampleRequest(*command, issued->source, config)) continue;
+        if (command && isUnsupportedExampleCommand(*command, issued->source, config)) continue;
         if (!command ||
             !other.execute(pattern.equivalentIn(other.simulator(), *command, issued->source), issued->source))
             onRefusal(record.at, toQString(tables.text(issued->text)));

@@ -224,7 +224,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
 
 void SimulatorBackend::repeat(const command::Command& command, trace::CommandSource source,
                               const FaultPattern& pattern) {
-    if (isUnsupportedExampleRequest(command, source, configOf(m_options))) return;
+    if (isUnsupportedExampleCommand(command, source, configOf(m_options))) return;
 
     command::Command equivalent = command;
     guarded([&] { equivalent = pattern.equivalentIn(m_parts.run->simulator(), command, source); });
