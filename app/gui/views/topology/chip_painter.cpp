@@ -56,7 +56,10 @@ QString fittingText(const ClientChip& chip, qreal width) {
         const QString text = u"%1: %2"_s.arg(name, event);
         if (QFontMetricsF(font).horizontalAdvance(text) <= width) return text;
     }
-    return name == u"…" ? QString() : name;
+
+    // Qt never elides a single letter, and an elided name may be a pixel too wide.
+    const bool fits = QFontMetricsF(font).horizontalAdvance(name) <= width + 1;
+    return fits && name != u"…" ? name : QString();
 }
 
 }  // namespace
