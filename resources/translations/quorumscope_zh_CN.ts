@@ -11567,10 +11567,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>动手试试：%1</translation>
     </message>
     <message>
-        <source>The ensemble now follows your moves, in a branch that is kept when you return.</source>
-        <translation>集群现在按你的操作运行。返回课程后，这个分支仍会保留。</translation>
-    </message>
-    <message>
         <source>Paused until you select an answer.</source>
         <translation>模拟已暂停，请选择一个答案。</translation>
     </message>
@@ -11613,6 +11609,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Which moves reach the goal?</source>
         <translation>哪些操作能达成目标？</translation>
+    </message>
+    <message>
+        <source>The ensemble now runs in a branch. Your moves stay there when you return to the lesson.</source>
+        <translation>集群正在分支中运行。返回课程后，你的操作会留在分支中。</translation>
     </message>
 </context>
 <context>
@@ -25553,6 +25553,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Write via %1</source>
         <translation>经 %1 写入</translation>
+    </message>
+    <message>
+        <source>No node is running.</source>
+        <translation type="unfinished">没有节点在运行。</translation>
     </message>
 </context>
 <context>

@@ -142,7 +142,7 @@ void Walk::settle() {
     const auto news = [this] {
         const auto& captions = m_app->index().captions().captions();
         return std::pair(captions.empty() ? 0 : captions.back().record.seq,
-                         m_app->window().captionController().captionText().title);
+                         m_app->window().runViews().captionController().captionText().title);
     };
 
     auto latest = news();
@@ -170,7 +170,7 @@ bool Walk::isExhausted() {
 }
 
 QString Walk::describeWindow() {
-    const views::CaptionController& captions = m_app->window().captionController();
+    const views::CaptionController& captions = m_app->window().runViews().captionController();
     const auto& [title, description, explanation] = captions.captionText();
     const QString time = QString::number(m_app->index().now().ms()) + u" ms:"_s;
     return QStringList{time, title, description, explanation, captions.notice()}.join(u' ').simplified();

@@ -472,7 +472,7 @@ void ComparePage::refresh() {
 void ComparePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     m_pollTimer.start();
-    goLive();  // also rebuilds the state, in case the UI language has changed
+    goLive();
     updateRunning();
 }
 

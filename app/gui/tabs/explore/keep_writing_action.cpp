@@ -21,8 +21,6 @@ KeepWritingAction::KeepWritingAction(const model::ViewContext& context, views::Q
     setCheckable(true);
     setEnabled(!context.live.capabilities().isReadOnly);
 
-    context.run.viewState.setKeepsWriting(false);  // The run outlives a window that is rebuilt.
-
     auto* timer = new QTimer(this);
     timer->setObjectName(u"keepWritingTimer"_s);
     const auto writeIfDue = [this] {

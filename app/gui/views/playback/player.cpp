@@ -59,7 +59,6 @@ Player::Player(const model::TraceIndex& index, model::ViewState& state, const mo
     m_frameTimer.setTimerType(Qt::PreciseTimer);
     connect(&m_frameTimer, &QTimer::timeout, this, [this] { advance(m_wallClock.nsecsElapsed() / 1000); });
 
-    m_state.setPlaying(false);  // The run outlives a window that is rebuilt.
     resetTempo();
 }
 
