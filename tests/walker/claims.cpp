@@ -38,7 +38,14 @@ NodeSet nodesIn(const QString& list) {
 }
 
 bool acceptWrites(NodeSet nodes, Truth& truth) {
-    return isSubset(nodes, truth.writers().soon) && isSubset(truth.writers().now, nodes);
+    const Truth::Writers& writers = truth.writers();
+    return (isSubset(nodes, writers.soon) || writers.hasKilledNode) && isSubset(writers.now, nodes);
+}
+
+/// A rival may depose the leader first, and the redirect then leads to the rival.
+bool takesRedirectedWrites(NodeSet leader, Truth& truth) {
+    const Truth::Writers& writers = truth.writers();
+    return (!writers.soon.empty() || writers.hasKilledNode) && isSubset(writers.now, leader);
 }
 
 /// A sentence as the user reads it, and its meaning. `nodes` are those in the pattern's group.
@@ -58,7 +65,7 @@ const std::vector<Sentence>& knownSentences() {
         sentence(
             uR"((?:All \d+ nodes accept|Every node accepts) writes)",
             [](NodeSet, Truth& truth) { return acceptWrites(truth.simulator().membership().allMembers(), truth); }),
-        sentence(uR"(Node (\d+) is the leader. Its followers redirect)", acceptWrites),
+        sentence(uR"(Node (\d+) is the leader. Its followers redirect)", takesRedirectedWrites),
         sentence(uR"(node (\d+), has no quorum, but still commits)",
                  [](NodeSet leader, Truth& truth) { return isSubset(leader, truth.writers().soon); }),
         sentence(
@@ -177,7 +184,7 @@ bool holds(const views::RegionItem& side, Truth& truth) {
     // A quorum is no promise of progress while other faults hold back its disks or messages.
     const auto isCut = [](const Fault& fault) { return fault.kind == FaultKind::Cut; };
     if (!std::ranges::all_of(truth.simulator().faults(), isCut)) return true;
-    return acceptsSoon;
+    return acceptsSoon || truth.writers().hasKilledNode;
 }
 
 std::optional<Finding> checkCard(const views::NodeItem& card, const Truth& truth) {

@@ -1,4 +1,4 @@
-// Lets time pass for the window. If the manual clock is stopped, the backends keep their threads, but take turns with
+// Lets time pass for the window. If the manual clock is stopped, the backends keep their threads, but alternate with
 // the GUI thread. Their signals then arrive in the same order on every run. Otherwise, real time passes.
 //
 // Nothing is repainted meanwhile, because painting would take most of the time.

@@ -32,7 +32,7 @@ NodeSet Truth::votersReachableFrom(NodeId node) const {
 
 const Truth::Writers& Truth::writers() {
     constexpr VirtualTime Stride = VirtualTime::ofMs(5);
-    constexpr VirtualTime Patience = VirtualTime::ofMs(10'000);
+    constexpr VirtualTime Timeout = VirtualTime::ofMs(10'000);
     if (m_writers) return *m_writers;
 
     simulator::Simulator copy = m_simulator;
@@ -52,11 +52,13 @@ const Truth::Writers& Truth::writers() {
 
     Writers& out = m_writers.emplace();
     bool haveRolesChanged = false;
-    const VirtualTime end = copy.now() + Patience;
+    const VirtualTime end = copy.now() + Timeout;
     while (!waiting.empty() && copy.now() < end) {
         copy.runUntil(copy.now() + Stride);
-        for (const trace::Record& record : copy.takeBatch().records)
+        for (const trace::Record& record : copy.takeBatch().records) {
             if (isOneOf<trace::RoleChanged, trace::ServingStarted>(record.event)) haveRolesChanged = true;
+            if (trace::as<trace::NodeKilled>(record)) out.hasKilledNode = true;
+        }
 
         for (const client::ResponseWithClientName& response : copy.takeClientResponses()) {
             const auto probe = waiting.extract(response.client);

@@ -24,6 +24,7 @@ public:
     struct Writers {
         NodeSet now;   ///< It succeeds before any node changes its role.
         NodeSet soon;  ///< It succeeds within a few timeouts, possibly after an election. This includes `now`.
+        bool hasKilledNode = false;  ///< The attempt has set off a crash that the user has armed.
     };
     /// Tries one write on each node.
     const Writers& writers();

@@ -120,9 +120,9 @@ std::optional<Finding> Walk::take(const Step& step) {
     if (!step.isHurried && m_checker->hasAffectedRun()) settle();
 
     // A slow machine delays real processes, and slow motion delays the simulator. Only a lasting fault counts.
-    const auto patience = m_usesProcesses ? std::chrono::milliseconds(test::TimeoutMs) : MaxSettleTime;
+    const auto timeout = m_usesProcesses ? std::chrono::milliseconds(test::TimeoutMs) : MaxSettleTime;
     const auto isReplaying = [this] { return m_app->branches().mode() == model::BranchState::Mode::Replaying; };
-    for (auto passed = 0ms; passed < patience && (isReplaying() || m_checker->check()); passed += Lockstep::FrameTime)
+    for (auto passed = 0ms; passed < timeout && (isReplaying() || m_checker->check()); passed += Lockstep::FrameTime)
         passFrame();
     if (auto finding = m_checker->check()) return finding;
     m_checker->end();
@@ -139,17 +139,17 @@ void Walk::passFrame() {
 }
 
 void Walk::settle() {
-    const auto news = [this] {
+    const auto progress = [this] {
         const auto& captions = m_app->index().captions().captions();
         return std::pair(captions.empty() ? 0 : captions.back().record.seq,
                          m_app->window().runViews().captionController().captionText().title);
     };
 
-    auto latest = news();
+    auto latest = progress();
     auto quiet = 0ms;
     for (auto passed = 0ms; passed < MaxSettleTime && quiet < QuietTime; passed += Lockstep::FrameTime) {
         passFrame();
-        const auto previous = std::exchange(latest, news());
+        const auto previous = std::exchange(latest, progress());
         quiet = previous == latest ? quiet + Lockstep::FrameTime : 0ms;
     }
 }

@@ -10,7 +10,7 @@ namespace qs::model {
 /// Returns one sentence that names the leader and the nodes that accept writes.
 QString writeAvailabilityText(const ClusterState& state);
 
-/// Returns whether the serving leader can reach a quorum that will follow it, and no other fault stands in its way.
+/// Returns whether the serving leader can reach a quorum that will follow it, and no other fault can stall it.
 bool canLeaderCommit(const ClusterState& state);
 
 /// Returns whether a serving leader needs no quorum to commit, because that rule is off.
