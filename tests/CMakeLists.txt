@@ -214,6 +214,8 @@ set_target_properties(walker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME
                                         UNITY_BUILD_BATCH_SIZE 5)
 qs_add_test(walker_ensembles app $<TARGET_FILE:walker> --kinds ensemble --seeds 5-16)
 qs_add_test(walker_stores_and_given_states app $<TARGET_FILE:walker> --kinds store,given --seeds 1-10)
+qs_add_test(walker_lessons app $<TARGET_FILE:walker> --kinds lesson --seeds 1-10)
+qs_add_test(walker_exercises app $<TARGET_FILE:walker> --kinds exercise --seeds 1-8)
 qs_add_test(walker_processes "app;full" $<TARGET_FILE:walker> --kinds processes --seeds 1-3 --steps 20 --no-shrink)
 qs_add_test(walker_watch_on_processes "app;full" $<TARGET_FILE:walker> --start "processes zab" "click button Write"
             "click button Add watch" "click item 1 one-time data")
