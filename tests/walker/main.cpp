@@ -71,10 +71,12 @@ std::optional<Failure> replay(const Route& route, const std::function<void(const
     return std::nullopt;
 }
 
-std::optional<Failure> walkAtRandom(const QString& start, Rng& rng, int stepCount, Coverage& coverage) {
+/// Without `entersLessons`, the walk ends when a lesson opens.
+std::optional<Failure> walkAtRandom(const QString& start, Rng& rng, int stepCount, bool entersLessons,
+                                    Coverage& coverage) {
     Walk walk(start, coverage);
     Route route{start};
-    while (route.steps.size() < stepCount && !walk.isExhausted())
+    while (route.steps.size() < stepCount && !walk.isExhausted() && (entersLessons || !walk.showsLesson()))
         if (auto failure = extend(route, walk.randomStep(rng), walk)) return failure;
     return std::nullopt;
 }
@@ -136,6 +138,8 @@ int walkSeeds(const QCommandLineParser& options) {
     if (kinds.contains(u"processes") && kinds.size() > 1)
         qFatal("real processes need the real clock, and a run of their own");
 
+    const bool entersLessons = kinds.contains(u"lesson") || kinds.contains(u"exercise");
+    const int stepCount = options.value(u"steps"_s).toInt();
     const QString seeds = options.value(u"seeds"_s);
     const bool hasDuration = options.isSet(u"seconds"_s);
     const std::uint64_t lastSeed = hasDuration ? UINT64_MAX : seeds.section(u'-', -1).toULongLong();
@@ -150,7 +154,7 @@ int walkSeeds(const QCommandLineParser& options) {
         Rng rng(seed);
         const QString kind = kinds.at(static_cast<qsizetype>(seed % static_cast<std::uint64_t>(kinds.size())));
         const QString start = options.isSet(u"start"_s) ? options.value(u"start"_s) : randomStart(kind, rng);
-        const std::optional<Failure> failure = walkAtRandom(start, rng, options.value(u"steps"_s).toInt(), coverage);
+        const std::optional<Failure> failure = walkAtRandom(start, rng, stepCount, entersLessons, coverage);
         if (!failure) continue;
 
         // Only the first failure of each kind is worth shrinking.

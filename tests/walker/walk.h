@@ -40,6 +40,7 @@ public:
     std::optional<Finding> take(const Step& step);
     /// Returns true if the run has grown so long that each further step would be slow.
     bool isExhausted();
+    bool showsLesson() { return m_app->window().lesson() != nullptr; }
     /// Returns the time, the caption and the notice.
     QString describeWindow();
     QPixmap picture() { return m_app->window().window()->grab(); }
