@@ -86,11 +86,15 @@ NodeSelection Parser::nodes() {
         const Token t = next(Phrase::ExpectNodeOrRole);
         out.set = set(t.text, t);
     }
-    if (consume("not")) {
-        const Token t = next(Phrase::ExpectExcludedNodes);
-        out.excluded = set(t.text, t);
-    }
+    out.excluded = excludedNodes();
     return out;
+}
+
+std::vector<NodeSelector> Parser::excludedNodes() {
+    if (!consume("not")) return {};
+
+    const Token t = next(Phrase::ExpectExcludedNodes);
+    return set(t.text, t);
 }
 
 std::vector<NodeSelector> Parser::set(std::string_view list, const Token& token) {

@@ -110,6 +110,8 @@ private:
         return error == std::errc{} && end == word.data() + word.size() && !word.empty();
     }
 
+    /// Parses `not SET`, if it follows.
+    std::vector<NodeSelector> excludedNodes();
     static bool isLink(std::string_view text) { return text.contains("->"); }
     /// Splits a link such as 1->2 into its fields from, to and bidirectional.
     template <class L>
@@ -125,6 +127,7 @@ private:
         out.bidirectional = both != std::string_view::npos;
         out.from.set = set(text.substr(0, out.bidirectional ? both : one), token);
         out.to.set = set(text.substr(one + 2), token);
+        out.to.excluded = excludedNodes();
         return out;
     }
 

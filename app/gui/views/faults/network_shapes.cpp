@@ -51,14 +51,13 @@ std::vector<command::Command> bridge(const std::vector<NodeId>& nodes, const std
 command::Command partition(const model::ClusterState& state) {
     using Kind = NodeSelector::Kind;
     command::NodeSelection minority{NodeSelector{Kind::Minority, {}}};
-    command::NodeSelection others{NodeSelector{Kind::Majority, {}}};
-    if (state.membership().observers.empty()) return cutBetween(minority, others);
+    if (state.membership().observers.empty()) return cutBetween(minority, {NodeSelector{Kind::Majority, {}}});
 
-    // The sides are listed, because the text of a link cannot exclude nodes, and a saved run must parse.
-    const int proposerCount = state.paxos().rules().proposers.size();
-    if (proposerCount == 0) others.set.push_back({Kind::Observers, {}});
-    for (std::uint16_t number = 1; number <= proposerCount; ++number)
-        (number == 1 ? minority : others).set.push_back({Kind::Proposer, NodeId{number}});
+    const PaxosRules& paxos = state.paxos().rules();
+    if (!paxos.proposers.empty()) minority.set.push_back({Kind::Proposer, NodeId{1}});
+    command::NodeSelection others{NodeSelector::all()};
+    others.excluded = minority.set;
+    if (!paxos.learners.empty()) others.excluded.push_back({Kind::Learner, {}});
     return cutBetween(minority, others);
 }
 

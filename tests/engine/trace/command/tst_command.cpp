@@ -26,6 +26,7 @@ private slots:
                                  "thaw 1,3",
                                  "cut 1->2",
                                  "cut 1<->2,3",
+                                 "cut minority<->all not minority",
                                  "heal 2->all",
                                  "heal all",
                                  "conn 3 open 2",
