@@ -249,7 +249,12 @@ void BranchController::publish() {
 }
 
 void BranchController::fork(bool isActionPending) {
-    request({Fork{isActionPending}, {m_run.index.now(), m_run.index.shownState().seq()}});
+    // The views show nothing of a command until its effects follow, so a branch at its record starts without it.
+    const model::TraceIndex& index = m_run.index;
+    const std::uint64_t seq = index.shownState().seq();
+    const bool isAtCommand =
+        !index.isLive() && index.records().contains(seq) && trace::as<trace::CommandIssued>(index.records().at(seq));
+    request({Fork{isActionPending}, {index.now(), isAtCommand ? seq - 1 : seq}});
 }
 
 void BranchController::forkFromLesson(const scenario::Scenario& previous) {

@@ -107,6 +107,19 @@ private slots:
         QCOMPARE(app.index().now().ms(), 3000);
     }
 
+    void branchAtCommandStartsWithoutIt() {
+        BranchingWindow app("at 2s kill 1\nat 3s\n");
+        std::uint64_t seq = app.index().records().lastSeq();
+        while (!trace::as<trace::CommandIssued>(app.index().records().at(seq)))
+            --seq;
+        app.run().viewState.setCursor(Cursor{app.index().records().at(seq).at, seq});
+        QVERIFY(app.index().node(NodeId{1}).isAlive);
+
+        app.submit("kill 2");
+        EVENTUALLY_COMPARE(app.commands(), QStringList{u"2000 kill 2"_s});
+        QVERIFY(app.index().node(NodeId{1}).isAlive);
+    }
+
     /// The run is long enough to have checkpoints, so the branch reuses the recording of its parent.
     void branchInLongRunKeepsEarlierHistory() {
         const auto file = readScenario(builtInScenarioFile(u"wiped_disk_loses_a_write"_s));
