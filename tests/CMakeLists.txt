@@ -213,7 +213,7 @@ qs_use_precompiled(walker app_test)
 set_target_properties(walker PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
                                         UNITY_BUILD_BATCH_SIZE 5)
 qs_add_test(walker_ensembles app $<TARGET_FILE:walker> --kinds ensemble --seeds 1-16)
-qs_add_test(walker_stores_and_given_states app $<TARGET_FILE:walker> --kinds store,given --seeds 2-10)
+qs_add_test(walker_stores_and_given_states app $<TARGET_FILE:walker> --kinds store,given --seeds 1-10)
 qs_add_test(walker_lessons app $<TARGET_FILE:walker> --kinds lesson --seeds 1-10)
 qs_add_test(walker_exercises app $<TARGET_FILE:walker> --kinds exercise --seeds 1-8)
 qs_add_test(walker_processes "app;full" $<TARGET_FILE:walker> --kinds processes --seeds 1-3 --steps 20 --no-shrink)

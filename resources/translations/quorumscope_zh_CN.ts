@@ -8342,10 +8342,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>显示分布式锁、服务发现等 ZooKeeper 用法（Ctrl+Shift+D）</translation>
     </message>
     <message>
-        <source>Recipes need sessions and ordered writes. Select a protocol with a leader.</source>
-        <translation>典型应用需要会话和有序写入。请选择有 Leader 的协议。</translation>
-    </message>
-    <message>
         <source>Recipes</source>
         <translation>典型应用</translation>
     </message>
@@ -8364,6 +8360,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Last written znode</source>
         <translation>最近写入的 znode</translation>
+    </message>
+    <message>
+        <source>Recipes need sessions and ordered writes. Select ZAB, Multi-Paxos or Raft.</source>
+        <translation>典型应用需要会话和有序的写入。请选择 ZAB、Multi-Paxos 或 Raft。</translation>
     </message>
 </context>
 <context>
@@ -25556,7 +25556,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished">没有节点在运行。</translation>
+        <translation>没有正在运行的节点。</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include <QFileInfo>
 
 #include "app/common/process/diagnostic.h"
+#include "app/gui/tabs/explore/explore_bar.h"
 #include "app/gui/tabs/explore/recipes/recipe_page.h"
 #include "app/gui/ui/style/fonts.h"
 
@@ -29,7 +30,7 @@ ExportedRun::ExportedRun(const trace::EnsembleSettings& settings, const Theme& t
 
 void ExportedRun::showScenario(const PlayedView& played) {
     m_run.append(played.run.batch);
-    m_run.viewState.setRecipesShown(played.view.tab == "recipes" && m_run.index.traits().hasLeader);
+    m_run.viewState.setRecipesShown(played.view.tab == "recipes" && tabs::hasRecipes(m_run.index));
     m_comparison = showPlayedView(played, m_run, m_live);
 }
 

@@ -8,6 +8,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/compare.h"
+#include "app/gui/tabs/explore/explore_bar.h"
 #include "app/gui/tabs/learn/lesson_view.h"
 #include "app/gui/tabs/start/start_page.h"
 #include "app/gui/ui/frame/window_frame.h"
@@ -126,7 +127,7 @@ void MainWindow::openPage(const QString& name) {
     if (name != u"explore" && name != u"recipes") return m_frame->open(name);
 
     model::Run& run = context().run;
-    run.viewState.setRecipesShown(name == u"recipes" && run.index.traits().hasLeader);
+    run.viewState.setRecipesShown(name == u"recipes" && tabs::hasRecipes(run.index));
     m_frame->open(u"explore"_s);
 }
 

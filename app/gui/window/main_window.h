@@ -37,8 +37,8 @@ public:
     /// Deletes the views of the run. Call showRun() before the window processes another event.
     void closeRun();
 
-    /// Opens a page, which is a tab or the "recipes" view of the Explore tab. Without a leader, that view is
-    /// unavailable.
+    /// Opens a page, which is a tab or the "recipes" view of the Explore tab. If the run cannot have that view,
+    /// opens the tab without it.
     void openPage(const QString& name);
     QString currentPage() const;
     void openCluster(const QString& name, const QString& tab);

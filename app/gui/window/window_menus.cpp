@@ -10,6 +10,7 @@
 #include "app/common/strings/translation.h"
 #include "app/gui/tabs/compare/compare_page.h"
 #include "app/gui/tabs/compare/compare_tab.h"
+#include "app/gui/tabs/explore/explore_bar.h"
 #include "app/gui/tabs/learn/lesson_list.h"
 #include "app/gui/tabs/learn/worksheet.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -63,7 +64,7 @@ WindowMenus::WindowMenus(MainWindow& window, const Targets& targets)
     // This shortcut also works while the Znodes panel is closed.
     if (traits.hasZnodes) m_createZnode = targets.panels.znodePanel().createAction();
 
-    addViewMenu(traits.hasLeader);
+    addViewMenu(tabs::hasRecipes(window.context().run.index));
     addHelpMenu();
 
     connect(&m_frame, &ui::WindowFrame::tabOpened, this, &WindowMenus::updateFor);

@@ -21,6 +21,10 @@ enum ViewSegment { TopologySegment, SequenceSegment, RecipesSegment };
 
 }  // namespace
 
+bool hasRecipes(const model::TraceIndex& index) {
+    return index.traits().hasLeader && !index.settings().variant.isBasic();
+}
+
 ExploreBar::ExploreBar(const model::ViewContext& context, ExploreBarParts parts)
     : m_index(context.run.index),
       m_state(context.run.viewState),
@@ -53,10 +57,10 @@ void ExploreBar::createViewSwitch() {
 
     if (!m_parts.createRecipeButtons) return;
 
-    const bool hasLeader = m_index.traits().hasLeader;
-    const QString tip = hasLeader ? tr("Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)")
-                                  : tr("Recipes need sessions and ordered writes. Select a protocol with a leader.");
-    m_modes->addSegment(u"showRecipes"_s, tr("Recipes"), tip)->setEnabled(hasLeader);
+    const bool isAvailable = hasRecipes(m_index);
+    const QString tip = isAvailable ? tr("Show locks, service discovery and other uses of ZooKeeper (Ctrl+Shift+D)")
+                                    : tr("Recipes need sessions and ordered writes. Select ZAB, Multi-Paxos or Raft.");
+    m_modes->addSegment(u"showRecipes"_s, tr("Recipes"), tip)->setEnabled(isAvailable);
 }
 
 QWidget* ExploreBar::createOptionsButton() {

@@ -21,6 +21,9 @@ struct ExploreBarParts {
     std::function<void(QMenu&)> addOptions = {};  ///< Appends to the menu of display options.
 };
 
+/// Returns whether the run can have the Recipes view, which needs sessions and ordered writes.
+bool hasRecipes(const model::TraceIndex& index);
+
 class ExploreBar : public QWidget {
     Q_OBJECT
 public:
