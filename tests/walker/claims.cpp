@@ -235,7 +235,8 @@ std::optional<Finding> checkTally(const views::Tally& tally, const Truth& truth)
         if (!voter.id) continue;
         if (voter.isAcknowledged) counted.insert(voter.id);
 
-        const bool reachesAll = truth.votersReachableFrom(voter.id) == simulator.membership().voters;
+        const bool reachesAll = truth.runningNodes().contains(voter.id) &&
+                                truth.votersReachableFrom(voter.id) == simulator.membership().voters;
         if (voter.isUnreachable && reachesAll) return finding(u"a reachable node is crossed out"_s);
         const bool isAwaited = !voter.isAcknowledged && !voter.isUnreachable;
         if (isAwaited && !simulator.isAlive(voter.id)) return finding(u"it waits for a node that is down"_s);
