@@ -19,15 +19,8 @@ constexpr std::size_t MaxCommittedProposals = 64;
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-/// Returns true if the node applies `txn` after writes that are not among its predecessors. That happens only if the
-/// rule Truncation is off.
-bool followsExtraWrites(const NodeState& node, trace::TxnRef txn, const trace::Tables& tables) {
-    return tables.zxid(tables.previous(txn)) < node.lastAppliedZxid && node.lastAppliedZxid < tables.zxid(txn);
-}
-
 void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& treeCache) {
-    const bool continuesTree = tables.previous(txn) == node.lastAppliedTxn || followsExtraWrites(node, txn, tables);
-    if (!continuesTree || tables.treeAfter(txn)) {
+    if (tables.previous(txn) != node.lastAppliedTxn || tables.treeAfter(txn)) {
         node.tree = treeCache.treeAfter(txn, tables);
         return;
     }
