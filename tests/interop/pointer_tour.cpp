@@ -308,8 +308,7 @@ class PointerTour : public QObject {
         auto& player = test::child<Player>(window());
         const QSignalBlocker ownFrames(test::timerOf(player, "playerTimer"));
 
-        test::PlaybackLog log(window().context(), player,
-                              *window().findChild<CaptionController*>(QString(), Qt::FindDirectChildrenOnly));
+        test::PlaybackLog log(window().context(), player, window().runViews().captionController());
         bool hasEnded = false;
         QTimer frames;
         frames.callOnTimeout([&] {
