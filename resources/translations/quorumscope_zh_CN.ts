@@ -19954,8 +19954,8 @@ token (czxid) %4</source>
         <translation>语言将在 Quorumscope 下次启动时切换。</translation>
     </message>
     <message>
-        <source>&amp;Restart now</source>
-        <translation>立即重启(&amp;R)</translation>
+        <source>Restart now</source>
+        <translation>立即重启</translation>
     </message>
 </context>
 <context>

@@ -270,7 +270,7 @@ const openZnodeMenu = async () => {
   await tab.page.mouse.click(rows.x + 60, rows.y + 35, {button: "right"});
 };
 
-test("every dialog takes the keyboard without a click", async () => {
+test("every dialog can be typed into without a click", async () => {
   await tab.open(server.url + "#explore");
   await findLeader();
   await tab.click("showOptions", /^Branch from here/);

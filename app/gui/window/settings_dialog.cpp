@@ -36,7 +36,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, co
 
     m_languages->setCurrentIndex(m_languages->findData(language.languageName()));
     m_restartNotice->setMessage(tr("The language changes when Quorumscope starts again."));
-    connect(m_restartNotice->addButton(u"settingsRestart"_s, tr("&Restart now")), &QAbstractButton::clicked, this,
+    connect(m_restartNotice->addButton(u"settingsRestart"_s, tr("Restart now")), &QAbstractButton::clicked, this,
             &SettingsDialog::restartRequested);
 
     m_port->setRange(1, std::numeric_limits<quint16>::max());

@@ -383,7 +383,7 @@ private slots:
 
     void nextCaptionStopsForBothProtocols() {
         BranchingWindow app("at 2s kill leader\nview versus multipaxos\n");
-        const auto* captions = app.window().findChild<CaptionController*>({}, Qt::FindDirectChildrenOnly);
+        const auto* captions = &app.window().runViews().captionController();
         const auto& other = test::child<CaptionBar>(app.child("otherBranch"));
         const TraceIndex& rival = app.otherIndex();
         for (int presses = 0; !other.caption().title.contains(u"starts ballot 2"); ++presses) {
