@@ -72,6 +72,10 @@ LessonController::LessonController(backend::BackendHandle& handle, BranchControl
         m_lesson.returnToStep();
     });
 
+    connect(&live.branches(), &model::BranchState::forkRequested, this,
+            [this](bool isActionPending) { m_leavesWithoutMove = !isActionPending; });
+    noticeOtherWork();
+
     connect(&lesson, &LessonState::changed, this, &LessonController::updateWindow);
     connect(&lesson, &LessonState::continueRequested, this, &LessonController::continueLesson);
     connect(&lesson, &LessonState::restartRequested, this, &LessonController::restart);
@@ -98,8 +102,10 @@ void LessonController::setWindow(MainWindow& window) {
         if (auto* view = qobject_cast<tabs::LessonView*>(m_window->frame().currentView())) view->showLesson();
     });
     connect(&window.frame(), &ui::WindowFrame::tabOpened, this, &LessonController::updateWindow);
-    connect(&window.playbackController(), &views::PlaybackController::lessonReleaseRequested, this,
-            [this] { m_handle.call(&backend::LessonControl::leaveLesson); });
+    connect(&window.playbackController(), &views::PlaybackController::lessonReleaseRequested, this, [this] {
+        m_leavesWithoutMove = true;
+        m_handle.call(&backend::LessonControl::leaveLesson);
+    });
     updateWindow();
 }
 
@@ -164,12 +170,26 @@ CommandsByPage LessonController::ownCommandsFor(std::size_t page) const {
     return {m_ownCommands.begin(), m_ownCommands.lower_bound(page)};
 }
 
+void LessonController::noticeOtherWork() {
+    const auto notice = [this] { m_hasOtherWork = true; };
+    connect(&m_live, &model::LiveStatus::narrationRequested, this, notice);
+    connect(&m_live.branches(), &model::BranchState::renameRequested, this, notice);
+    connect(&m_live, &model::LiveStatus::connectionsChanged, this,
+            [this] { m_hasOtherWork |= !m_live.externalClients().isEmpty(); });
+}
+
 void LessonController::followBranches() {
     if (isReplaying()) return;
 
     const model::BranchState& branches = m_live.branches();
-    if (branches.current() != m_visit.branch)
-        m_visit = {.branch = branches.current(), .isNewBranch = branches.all().size() > m_branchCount};
+    if (branches.current() != m_visit.branch) {
+        const bool isNewBranch = branches.all().size() > m_branchCount;
+        const bool leavesLesson = isNewBranch && m_visit.branch == BranchController::LessonBranch;
+        m_visit = {.branch = branches.current(),
+                   .isNewBranch = isNewBranch,
+                   .startsWithMove = leavesLesson && !m_leavesWithoutMove};
+        m_leavesWithoutMove = false;
+    }
     m_branchCount = branches.all().size();
 
     const bool isLeft = m_lesson.page() && !isFinished() && m_visit.branch != BranchController::LessonBranch;
@@ -220,10 +240,11 @@ void LessonController::restart(std::size_t page, AttemptStart attempt) {
     if (page <= pages.size() && attempt.startsInManualDelivery(pages[page - 1]))
         speed.paused = speed.manualDelivery = true;
 
-    const bool isEmptyBranch = m_visit.isNewBranch && m_visit.moveCount == 0;
+    const bool isEmptyBranch = m_visit.isNewBranch && m_visit.moveCount == 0 && !m_hasOtherWork;
     m_branches.restartLesson({.lesson = m_played, .page = page, .attempt = attempt}, m_removesBranch || isEmptyBranch,
                              [this, attempt, speed] {
                                  m_ownCommands = attempt.ownCommands;
+                                 m_hasOtherWork = false;
                                  m_lesson.restart(attempt, m_reported);
                                  continueAt(speed);
                                  onPositionShown({});
@@ -236,7 +257,7 @@ void LessonController::returnAndRemoveBranch() {
 }
 
 void LessonController::undoInBranch() {
-    if (m_visit.isNewBranch && m_visit.moveCount == 1) return returnAndRemoveBranch();
+    if (m_visit.startsWithMove && m_visit.moveCount == 1 && !m_hasOtherWork) return returnAndRemoveBranch();
 
     m_branches.undoLastMove([this, speed = m_live.speedSetting()] {
         --m_visit.moveCount;

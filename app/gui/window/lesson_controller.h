@@ -27,7 +27,8 @@ private:
     /// What the user has done in another branch since it became current.
     struct Visit {
         std::size_t branch = BranchController::LessonBranch;
-        bool isNewBranch = false;  ///< The branch has no other moves than those of this visit.
+        bool isNewBranch = false;     ///< The branch has no other moves than those of this visit.
+        bool startsWithMove = false;  ///< The first move of this visit has left the lesson's branch.
         std::size_t moveCount = 0;
         /// The client that the last move has started. A request of that client is a part of the same move.
         std::optional<std::string> newClient = {};
@@ -38,6 +39,7 @@ private:
     /// Adapts everything else to the lesson's new position. `before` is the previous one.
     void onPositionShown(const LessonPosition& before);
     void saveProgress();
+    void noticeOtherWork();
     void followBranches();
     void countMove(const command::Command& command, bool ok);
     void continueLesson();
@@ -66,6 +68,9 @@ private:
     CommandsByPage m_ownCommands;
     Visit m_visit;
     std::size_t m_branchCount;
+    bool m_leavesWithoutMove = false;  ///< The user has asked for the next branch, or has started the clock.
+    /// Since the lesson last started, the user has done something that is no move, and that a branch must keep.
+    bool m_hasOtherWork = false;
     bool m_removesBranch = false;  ///< Set during returnAndRemoveBranch().
 };
 

@@ -326,6 +326,30 @@ private slots:
         }
     }
 
+    void branchWithOnlyACaptionIsKept() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.trigger("transportPause");
+        QVERIFY(student.hasLeftLesson());
+
+        emit student.live().narrationRequested(u"my caption"_s);
+        QVERIFY(student.seesTimePass());
+        QVERIFY(student.restartsByButton("whatIfReturn"));
+        QCOMPARE(student.branches().all().size(), 2UZ);
+    }
+
+    void undoStaysInBranchThatBeganBeforeTheMove() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.trigger("transportPause");
+        QVERIFY(student.hasLeftLesson() && student.seesTimePass());
+        student.submit("kill 1");
+        EVENTUALLY_VERIFY(!student.isAlive(1) && student.lesson().canUndoMove());
+
+        QVERIFY(student.restartsByButton("whatIfUndo"));
+        QVERIFY(student.lesson().isLeft() && student.isAlive(1));
+    }
+
     void undoInBranchRemovesOneMoveAtATime() {
         Student student;
         QVERIFY(student.opens(u"leader_crashes"_s, 1));
