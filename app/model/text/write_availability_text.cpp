@@ -43,7 +43,12 @@ bool canStallWrites(const trace::ActiveFault& fault) {
 }
 
 bool mayStall(const ClusterState& state) {
-    return std::ranges::any_of(state.faults().all(), canStallWrites);
+    // A node of a store that needs no other node for a write does not wait for any link.
+    const bool writesAlone = state.isLeaderless() && state.storeRules().writeQuorum == 1;
+    return std::ranges::any_of(state.faults().all(), [writesAlone](const trace::ActiveFault& fault) {
+        constexpr std::array OnLinks{FaultKind::Delay, FaultKind::Hold, FaultKind::Clog};
+        return canStallWrites(fault) && !(writesAlone && std::ranges::contains(OnLinks, fault.kind));
+    });
 }
 
 class StatusFormatter {

@@ -69,13 +69,24 @@ private slots:
     }
 
     void promisesNoWritesWhileDisksOrLinksAreBlocked() {
-        for (const Protocol protocol : {Protocol::Zab, Protocol::Raft, Protocol::Eventual}) {
+        for (const simulator::SimulatorConfig& config :
+             {simulator::SimulatorConfig{}, simulator::SimulatorConfig{.protocol = Protocol::Raft},
+              storeWith({.writeQuorum = 2})}) {
             for (const char* fault : {"disk all hold", "hold all<->all", "delay all<->all 30s"}) {
-                FaultyEnsemble ensemble({.protocol = protocol});
+                FaultyEnsemble ensemble(config);
                 ensemble.execute(fault);
                 QVERIFY2(ensemble.status().contains(u"Writes may stall"), qPrintable(ensemble.status()));
             }
         }
+    }
+
+    void apStoreWritesDespiteBlockedLinks() {
+        FaultyEnsemble store({.protocol = Protocol::Eventual});
+        store.executeEach({"hold all<->all", "delay all<->all 30s"});
+        QVERIFY2(!store.status().contains(u"stall"), qPrintable(store.status()));
+
+        store.execute("disk all hold");
+        QVERIFY2(store.status().contains(u"stall"), qPrintable(store.status()));
     }
 
     /// The crashed successor is no supporter, although a restart might make it one.
