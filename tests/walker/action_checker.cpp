@@ -104,6 +104,7 @@ void ActionChecker::addCommand(const command::Command& command, bool isAccepted,
     // Another request for the same value completes the write that has failed.
     const std::pair write(request->client, request->data);
     if (m_control.label.contains(WriteLabels) || m_writeErrors.contains(write)) m_writeErrors[write].clear();
+    m_lastValues[request->client] = request->data;
 }
 
 void ActionChecker::addResponse(const analysis::RequestOutcome& response) {
@@ -111,7 +112,8 @@ void ActionChecker::addResponse(const analysis::RequestOutcome& response) {
     const bool hasWrongVerb =
         response.error == tree::ErrorCode::NodeExists || response.error == tree::ErrorCode::NoNode;
     QString* error = findValue(m_writeErrors, std::pair(response.client, response.request.data));
-    if (error && hasWrongVerb && isWrite(response.request))
+    const bool isSuperseded = m_lastValues[response.client] != response.request.data;
+    if (error && hasWrongVerb && isWrite(response.request) && !isSuperseded)
         *error = u"%1 failed with %2"_s.arg(describe(response.request), toQString(response.error));
 }
 

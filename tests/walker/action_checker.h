@@ -65,6 +65,7 @@ private:
 
     /// The error of each write of a Write button, by client and value. It is empty unless the write has failed.
     std::map<std::pair<std::string, std::string>, QString> m_writeErrors;
+    std::map<std::string, std::string> m_lastValues;  ///< The value that each client has sent last.
     /// The nodes that the user has crashed, other than as the task of a lesson, and has not restarted.
     NodeSet m_crashedNodes;
 };

@@ -79,6 +79,12 @@ void QuickWriteController::handleResponse(const analysis::RequestOutcome& respon
     const bool wasWrong = response.error == (wasCreate ? tree::ErrorCode::NodeExists : tree::ErrorCode::NoNode);
     if (!wasWrong || retry.attemptCount == MaxAttempts) return;
 
+    // A second attempt would overwrite the value that the client has sent since.
+    const bool isSuperseded = std::ranges::any_of(m_pendingWrites, [&retry](const PendingWrite& each) {
+        return each.request.client == retry.request.client && each.request.path == retry.request.path;
+    });
+    if (isSuperseded) return;
+
     retry.request.verb = wasCreate ? command::ClientVerb::Set : command::ClientVerb::Create;
     ++retry.attemptCount;
     m_pendingWrites.push_back(retry);

@@ -112,6 +112,16 @@ private slots:
         QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
     }
 
+    void overtakenCreateDoesNotOverwriteLaterWriteOfItsClient() {
+        test::RunWithWriter ensemble;
+        const NodeId follower = ensemble.node("follower");
+        for (const NodeId node : {ensemble.leader(), follower, follower})
+            ensemble.writer.writeNextValueToNode(node);
+        ensemble.pass(1s);
+        ensemble.pass(1s);
+        QCOMPARE(helloOnEachNode(ensemble), u"c c c"_s);
+    }
+
     void createsDeletedZnodeAgain() {
         test::RunWithWriter ensemble;
         ensemble.writer.writeNextValue();
