@@ -152,7 +152,7 @@ int walkSeeds(const QCommandLineParser& options) {
         if (hasDuration && std::chrono::system_clock::now() >= end) break;
 
         Rng rng(seed);
-        const QString kind = kinds.at(static_cast<qsizetype>(seed % static_cast<std::uint64_t>(kinds.size())));
+        const QString& kind = kinds.at(static_cast<qsizetype>(seed % static_cast<std::uint64_t>(kinds.size())));
         const QString start = options.isSet(u"start"_s) ? options.value(u"start"_s) : randomStart(kind, rng);
         const std::optional<Failure> failure = walkAtRandom(start, rng, stepCount, entersLessons, coverage);
         if (!failure) continue;
@@ -181,6 +181,7 @@ void printUnlessPlatformWarning(QtMsgType, const QMessageLogContext&, const QStr
 
 }  // namespace qs::walker
 
+// NOLINTNEXTLINE(bugprone-exception-escape): An exception is a bug, which should produce a core dump.
 int main(int argc, char** argv) {
     using namespace qs::walker;
     using namespace Qt::StringLiterals;

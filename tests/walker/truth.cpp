@@ -50,7 +50,7 @@ const Truth::Writers& Truth::writers() {
         if (copy.execute(write, trace::CommandSource::User)) waiting.emplace(client, node);
     }
 
-    Writers& out = m_writers.emplace();
+    Writers& out = m_writers.emplace(Writers());
     bool haveRolesChanged = false;
     const VirtualTime end = copy.now() + Timeout;
     while (!waiting.empty() && copy.now() < end) {

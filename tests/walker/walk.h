@@ -3,6 +3,7 @@
 
 #include <QSet>
 
+#include "engine/base/rng.h"
 #include "tests/walker/action_checker.h"
 #include "tests/walker/lockstep.h"
 

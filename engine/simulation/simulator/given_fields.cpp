@@ -9,6 +9,7 @@
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/phrases.h"
+#include "engine/protocols/paxos/messages.h"
 
 namespace qs::simulator {
 
@@ -207,7 +208,8 @@ void GivenFieldReader::readField(NodeId node, const std::string& field, const st
     GivenDisk& disk = m_out.disks.at(node);
     if (field == "value" || field == "sent") {
         (field == "value" ? disk.value : disk.sent) = typed;
-        if (typed.size() > MaxValueBytes) fail(node, field, makeText<Phrase::GivenValueTooLong>(MaxValueBytes));
+        if (typed.size() > paxos::MaxValueBytes)
+            fail(node, field, makeText<Phrase::GivenValueTooLong>(paxos::MaxValueBytes));
         return;
     }
 
