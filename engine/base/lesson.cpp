@@ -12,6 +12,10 @@ std::vector<LessonMove> withoutLastMove(std::vector<LessonMove> moves) {
     while (!moves.empty() && !moves.back().isCounted)
         moves.pop_back();
 
+    // A client that was started for the move belongs to the move.
+    const LessonMove* before = moves.size() > 1 ? &moves[moves.size() - 2] : nullptr;
+    if (before && before->startsClient && !before->isCounted) moves.pop_back();
+
     // The run still continues until the moment of the move.
     if (!moves.empty()) moves.back() = {.time = moves.back().time, .eventCount = moves.back().eventCount};
     return moves;

@@ -103,6 +103,13 @@ std::vector<std::string> LessonProgress::takeOwnCommands() {
 }
 
 bool LessonProgress::advancesTask(const command::Command& command, const simulator::Simulator& simulator) const {
+    // `restart all` restarts only the nodes that are down.
+    if (const auto* restart = std::get_if<command::Restart>(&command)) {
+        command::Restart effective = *restart;
+        std::erase_if(effective.nodes.set, [&](const auto& each) { return simulator.isAlive(each.node); });
+        if (!effective.nodes.set.empty()) return !isUnrelatedFault(effective, m_task);
+    }
+
     // One link of a partition counts, although the task's command remains.
     if (isFault(command)) return !isUnrelatedFault(command, m_task);
 

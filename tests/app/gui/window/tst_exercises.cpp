@@ -326,6 +326,29 @@ private slots:
         }
     }
 
+    void healDoesTaskThatRestartsTheOnlyCrashedNode() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 3));
+        QVERIFY(student.answers());
+        EVENTUALLY_VERIFY(student.inTab("largeHeal").isEnabled());
+
+        student.clickInTab("largeHeal");
+        EVENTUALLY_VERIFY(student.position().stage == Stage::Explanation);
+        QCOMPARE(student.branches().all().size(), 1UZ);
+    }
+
+    void undoRemovesClientThatWasStartedForTheMove() {
+        Student student;
+        QVERIFY(student.opens(u"exercise_zab_commit_quorum"_s, 1));
+        QVERIFY(student.reaches(Attempt::Open));
+        student.submit("client eve at leader");
+        QVERIFY(student.move("client eve: create /eve 1"));
+
+        QVERIFY(student.replays([&] { student.trigger("undoMove"); }));
+        QVERIFY(student.reaches(Attempt::Open));
+        QVERIFY(!student.run().clients.requests.hasClientStarted("eve"));
+    }
+
     void branchWithOnlyACaptionIsKept() {
         Student student;
         QVERIFY(student.opens(u"leader_crashes"_s, 1));
