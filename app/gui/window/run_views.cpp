@@ -197,6 +197,12 @@ void RunViews::addBars() {
     m_timeline->setClients(m_run.clients);
     m_timeline->setBranches(m_live.branches());
 
+    // A lesson is short, so its axis must not keep the length of a branch that the user has left.
+    connect(&m_live.branches(), &model::BranchState::replayFinished, m_timeline, [this] {
+        if (m_info.lesson && m_live.branches().current() == 0)
+            m_timeline->setRunKind(views::TimeBand::RunKind::Scenario);
+    });
+
     m_frame.setBars(captionBar, new views::TimeControls(m_context, *m_playback, *m_captions, m_timeline));
 
     auto* wholeHistory = new QWidget;

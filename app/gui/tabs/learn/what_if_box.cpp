@@ -8,6 +8,7 @@
 #include "app/gui/ui/style/theme.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/page_button.h"
+#include "app/gui/ui/widgets/second_click.h"
 #include "app/gui/ui/widgets/wrapped_label.h"
 
 namespace qs::tabs {
@@ -36,6 +37,7 @@ WhatIfBox::WhatIfBox(LessonState& lesson, Qt::Orientation orientation, QWidget* 
 
     connect(m_undo, &QPushButton::clicked, &lesson, &LessonState::undoMove);
     connect(m_return, &QPushButton::clicked, this, [this] {
+        ui::ignoreSecondClick();  // The lesson's Back button takes this place.
         if (m_lesson.isLeft()) m_lesson.returnToStep();
         emit lessonRequested();
     });
