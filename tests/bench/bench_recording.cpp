@@ -9,6 +9,7 @@
 #include "app/common/net/port_block.h"
 #include "app/common/strings/language_manager.h"
 #include "app/gui/window/live_session.h"
+#include "app/gui/window/main_window.h"
 #include "app/gui/window/run_files.h"
 #include "app/gui/window/theme_manager.h"
 #include "engine/base/rng.h"
