@@ -134,6 +134,10 @@ void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulat
 
     m_isReplaying = simulator.isReplay;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
+    const bool waitsInGivenState = simulator.speed.paused && !backend::configOf(simulator).given.empty();
+    if (waitsInGivenState && !m_isReplaying && !m_info.lesson)
+        emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
+
     // In Raft's paper, heartbeats are a part of the protocol.
     if (backend::configOf(simulator).variant.isBasic() && !m_info.lesson) m_run.viewState.setPingsShown(true);
 

@@ -4,6 +4,7 @@
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
+#include "app/gui/ui/frame/notice_bar.h"
 #include "app/gui/ui/widgets/search_field.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "tests/support/debug_pages.h"
@@ -35,6 +36,12 @@ private slots:
         QCOMPARE(app.panels().openPanel(), QString());
         app.setPresenting(false);
         QCOMPARE(app.panels().openPanel(), u"faults"_s);
+    }
+
+    void givenStateSaysThatItIsPaused() {
+        test::LiveWindow app;
+        app.open(withScenario(app.options, {scenario::parse("ensemble zab\ngiven 1 log=1:1\n", {}).value()}));
+        QVERIFY(app.child<ui::NoticeBar>().notice().contains(u"paused"));
     }
 
     /// A single key opens the highlighted lesson, and the window stays in presenter mode.
