@@ -108,7 +108,13 @@ export class Tab {
   async controls() { return JSON.parse(await this.page.evaluate("JSON.stringify(application.visibleControls())")); }
 
   /** Waits until a control that findAll() returns for `key` has the keyboard focus. */
-  findFocused(key) { return waitFor(`the focus in ${key}`, async () => (await this.findAll(key)).find(each => each.hasFocus)); }
+  findFocused(key) {
+    return waitFor(`the focus in ${key}`, async () => {
+      const found = (await this.findAll(key)).find(each => each.hasFocus);
+      assert.ok(found, `instead of ${JSON.stringify((await this.controls()).find(each => each.hasFocus))}`);
+      return found;
+    });
+  }
 
   /** Returns the enabled controls with this object name or class name, or with a text that matches this pattern. */
   async findAll(key) {

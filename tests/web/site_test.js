@@ -259,6 +259,9 @@ test("a frame and plain HTTP are explained, and a trainer's HTTPS server works",
   await findLeader();
 });
 
+// A new run creates /hello within its first second.
+const waitForExampleTree = () => waitFor("the first second", async () => parseFloat((await tab.findAll("timeShown"))[0].text) >= 1);
+
 const selectZnode = async () => {
   const rows = await tab.find("znodeTree");
   await tab.page.mouse.click(rows.x + 60, rows.y + 35);
@@ -272,15 +275,15 @@ const openZnodeMenu = async () => {
 
 test("every dialog can be typed into without a click", async () => {
   await tab.open(server.url + "#explore");
-  await findLeader();
+  await waitForExampleTree();
   await tab.click("showOptions", /^Branch from here/);
 
   // Each row has the clicks that open a dialog, the control that must have the focus, and whether that is a text field.
   const dialogs = [
     [["mainMenu", /^File$/, /^New ensemble/], "newVoters"],
-    [["mainMenu", /^File$/, "setUpState"], "givenRaft"],
+    [["mainMenu", /^File$/, "setUpState"], "given-1-log", true],
     [["mainMenu", /^File$/, "exportView"], "exportSave"],
-    [["mainMenu", /^Edit$/, /^Settings/], "settingsTheme"],
+    [["mainMenu", /^Edit$/, /^Settings/], /^Close$/],
     [["mainMenu", /^Ensemble$/, "transportRunUntil"], "untilWhat"],
     [["mainMenu", /^Ensemble$/, "addCaption"], "QLineEdit", true],
     [["mainMenu", /^Help$/, /^Keyboard shortcuts/], "shortcutSearch", true],
@@ -316,11 +319,11 @@ test("every dialog can be typed into without a click", async () => {
 
 test("typing does not change the read-only editor", async () => {
   await tab.open(server.url + "#explore");
-  await findLeader();
-  await tab.click("largeWrite");
-  await tab.find(/committed|succeeded/i);
+  await waitForExampleTree();
   await selectZnode();
-  await tab.click("znodeEdit", "timePrevious");
+  await tab.click("znodeEdit", "largeWrite");
+  await waitFor("the new value", async () => (await tab.find("znodeData")).text === "b");
+  await tab.click("timePrevious");
   await tab.find("timeLive");
   await tab.click("znodeData");
   const before = (await tab.findFocused("znodeData")).text;
