@@ -302,6 +302,7 @@ test("every dialog can be typed into without a click", async () => {
     if (takesText) {
       await tab.page.keyboard.type("test");
       await waitFor(`the text in ${control}`, async () => (await tab.findFocused(control)).text === "test");
+      for (let count = 0; count < "test".length; ++count) await tab.page.keyboard.press("Backspace");
     }
     await waitFor("the dialogs to close", async () => {
       await tab.page.keyboard.press("Escape");
