@@ -9,7 +9,7 @@
 #include "engine/base/format.h"
 #include "engine/base/parse_integer.h"
 #include "engine/base/phrases.h"
-#include "engine/protocols/paxos/messages.h"
+#include "engine/simulation/simulator/process.h"
 
 namespace qs::simulator {
 
@@ -208,8 +208,7 @@ void GivenFieldReader::readField(NodeId node, const std::string& field, const st
     GivenDisk& disk = m_out.disks.at(node);
     if (field == "value" || field == "sent") {
         (field == "value" ? disk.value : disk.sent) = typed;
-        if (typed.size() > paxos::MaxValueBytes)
-            fail(node, field, makeText<Phrase::GivenValueTooLong>(paxos::MaxValueBytes));
+        if (typed.size() > MaxValueBytes) fail(node, field, makeText<Phrase::GivenValueTooLong>(MaxValueBytes));
         return;
     }
 
