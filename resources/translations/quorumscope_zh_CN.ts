@@ -16000,10 +16000,6 @@ token (czxid) %4</source>
         <translation>会话 %1 未到超时时间就已过期，而节点 %2 在 %3 还收到过它的请求</translation>
     </message>
     <message>
-        <source>this command is not part of the lesson&apos;s current step</source>
-        <translation>此命令不属于课程的当前步骤</translation>
-    </message>
-    <message>
         <source>the file ends before the run does</source>
         <translation>文件在运行结束之前就已终止</translation>
     </message>
