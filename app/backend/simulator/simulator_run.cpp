@@ -240,6 +240,8 @@ bool SimulatorRun::step() {
 }
 
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
+    if (m_runner && source == trace::CommandSource::User) m_runner->skipQuestionFor(command);
+
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     const bool leavesLesson = m_runner && source == trace::CommandSource::User && m_runner->isUnplanned(resolved);
     std::optional<scenario::Scenario> leftRun;

@@ -103,17 +103,15 @@ std::vector<std::string> LessonProgress::takeOwnCommands() {
 }
 
 bool LessonProgress::advancesTask(const command::Command& command, const simulator::Simulator& simulator) const {
-    // `restart all` restarts only the nodes that are down.
-    if (const auto* restart = std::get_if<command::Restart>(&command)) {
-        command::Restart effective = *restart;
-        std::erase_if(effective.nodes.set, [&](const auto& each) { return simulator.isAlive(each.node); });
-        if (!effective.nodes.set.empty()) return !isUnrelatedFault(effective, m_task);
-    }
+    const std::vector<command::Command> before = remainingCommands(simulator);
+    if (std::ranges::contains(before, command)) return true;
+
+    simulator::Simulator after = simulator;
+    if (!after.execute(command, trace::CommandSource::User)) return false;
 
     // One link of a partition counts, although the task's command remains.
-    if (isFault(command)) return !isUnrelatedFault(command, m_task);
+    if (const auto isWithin = staysWithinTask(command, simulator, after, m_task)) return *isWithin;
 
-    const std::vector<command::Command> before = remainingCommands(simulator);
     TaskTracker tracker = m_taskTracker;
     tracker.add(command);
 
@@ -127,9 +125,7 @@ bool LessonProgress::advancesTask(const command::Command& command, const simulat
         }
     }
 
-    // `heal all` completes a task that heals one node.
-    simulator::Simulator after = simulator;
-    return after.execute(command, trace::CommandSource::User) && tracker.remainingCommands(m_task, after) != before;
+    return tracker.remainingCommands(m_task, after) != before;
 }
 
 bool LessonProgress::isUnplanned(const command::Command& command, const simulator::Simulator& simulator) const {

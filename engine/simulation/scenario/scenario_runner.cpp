@@ -384,12 +384,6 @@ void ScenarioRunner::resolveNodesBefore() {
 
 ScenarioRunner::Progress ScenarioRunner::attempt(const AskQuestion& s) {
     m_lesson.enterPage(remaining());
-
-    // Resolve the task's node selectors now, because the student may crash the leader before answering the question.
-    const LessonProgress::RemainingSteps next = remaining().subspan(1);
-    if (!next.empty() && isOneOf<AssignTask>(next.front().action) && !goalOf(next))
-        (void)m_lesson.resolveTask(next, m_evaluator.bindings(), m_simulator);
-
     m_transcript.addLine(m_simulator.now(), "question: " + s.question.text);
     m_transcript.addLine(m_simulator.now(),
                          "answer: " + std::ranges::find_if(s.choices, &LessonChoice::isCorrect)->label.text);
@@ -562,6 +556,23 @@ void ScenarioRunner::continueLesson() {
     if (before != Stage::Question && before != Stage::Explanation) return;
     finishStep();
     if (before == Stage::Explanation) skipToStudent();
+}
+
+void ScenarioRunner::skipQuestionFor(const command::Command& command) {
+    if (lessonPosition().stage != Stage::Question) return;
+
+    ScenarioRunner skipped = *this;
+    skipped.continueLesson();
+    skipped.runSteps();
+    if (skipped.lessonPosition().stage != Stage::Task) return;
+
+    // The window switches to manual delivery only when the student answers.
+    if (std::get<AssignTask>(skipped.remaining().front().action).options.isManual) return;
+    if (skipped.isUnplanned(resolveSelectors(command, skipped.m_simulator))) return;
+    if (!skipped.m_simulator.execute(command, trace::CommandSource::User)) return;
+
+    continueLesson();
+    runSteps();
 }
 
 void ScenarioRunner::completeTaskForStudent() {

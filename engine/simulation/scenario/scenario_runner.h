@@ -108,6 +108,8 @@ public:
     void releaseMove();
     /// Returns the time of the next move that playMoves() has left, or nullopt if there is none.
     std::optional<VirtualTime> nextMoveTime() const;
+    /// Skips the page's question if the student's command is a move of the task that follows it.
+    void skipQuestionFor(const command::Command& command);
     /// Returns true if the student's command leaves the lesson. See LessonProgress::isUnplanned().
     bool isUnplanned(const command::Command& command) const {
         return !finished() && m_lesson.isUnplanned(command, m_simulator);

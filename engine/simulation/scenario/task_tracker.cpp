@@ -123,6 +123,26 @@ std::set<Change> changesOf(const command::Command& command) {
     return out;
 }
 
+/// Returns the crashes, freezes and cuts that have started or ended between the two states.
+std::set<Change> changesBetween(const simulator::Simulator& before, const simulator::Simulator& after) {
+    const std::size_t kill = command::Command(command::Kill()).index();
+    const std::size_t restart = command::Command(command::Restart()).index();
+    const std::size_t fault = command::Command(command::SetFault()).index();
+    const std::vector<NodeId> nodes = before.selectNodes({command::NodeSelector::all()});
+
+    std::set<Change> out;
+    for (const NodeId a : nodes) {
+        if (before.isAlive(a) != after.isAlive(a)) {
+            out.emplace(after.isAlive(a) ? restart : kill, a, NodeId(), true);
+        } else if (before.isFrozen(a) != after.isFrozen(a)) {
+            out.emplace(fault, a, NodeId(), after.isFrozen(a));
+        }
+        for (const NodeId b : nodes)
+            if (before.isLinkCut(a, b) != after.isLinkCut(a, b)) out.emplace(fault, a, b, after.isLinkCut(a, b));
+    }
+    return out;
+}
+
 /// Returns true if the command applies to only one of its nodes, as `kill any` does.
 bool selectsAnyNode(const command::Command& command) {
     return std::visit(
@@ -147,10 +167,6 @@ command::Command resolveSelectors(command::Command command, const simulator::Sim
     if (act && act->kind != command::ClientAction::Kind::Release && act->client.empty())
         act->client = simulator.lockHolder();
     return command;
-}
-
-bool isFault(const command::Command& command) {
-    return !changesOf(command).empty();
 }
 
 MoveKind moveKindOf(const command::Command& command) {
@@ -178,15 +194,18 @@ MoveKind moveKindOf(const command::Command& command) {
     return typeOf(kind).scope == FaultScope::Link || slowsNode || repairsDisk ? MoveKind::Delay : MoveKind::Other;
 }
 
-bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task) {
+std::optional<bool> staysWithinTask(const command::Command& executed, const simulator::Simulator& before,
+                                    const simulator::Simulator& after, const std::vector<command::Command>& task) {
+    // A change of the membership takes effect only once it is committed.
+    const bool changesMembership = isOneOf<command::AddServer, command::RemoveServer>(executed);
+    const std::set<Change> changes = changesMembership ? changesOf(executed) : changesBetween(before, after);
+    if (changes.empty()) return std::nullopt;
+    if (changes.size() > 1 && std::ranges::all_of(task, selectsAnyNode)) return false;
+
     std::set<Change> wanted;
     for (const command::Command& each : task)
         wanted.merge(changesOf(each));
-
-    const std::set<Change> changes = changesOf(executed);
-    const bool changesSeveral = changes.size() > 1 && !selectsAnyNode(executed);
-    if (changesSeveral && std::ranges::all_of(task, selectsAnyNode)) return true;
-    return !std::ranges::includes(wanted, changes);
+    return std::ranges::includes(wanted, changes);
 }
 
 void TaskTracker::add(const command::Command& executed) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,13 +16,12 @@ namespace qs::scenario {
 
 /// Resolves the command's node selectors to node IDs, and the lock holder to a client name, using the current state.
 command::Command resolveSelectors(command::Command command, const simulator::Simulator& simulator);
-/// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
-bool isFault(const command::Command& command);
 /// Returns what a task must allow for a student to execute the command.
 MoveKind moveKindOf(const command::Command& command);
-/// Returns true if the command is a fault (see isFault()) that goes beyond the task. All commands must already be
-/// resolved.
-bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task);
+/// Returns whether the task asks for every change of nodes and links that `executed` has made between the two states.
+/// Returns nullopt if it has made none. All commands must already be resolved.
+std::optional<bool> staysWithinTask(const command::Command& executed, const simulator::Simulator& before,
+                                    const simulator::Simulator& after, const std::vector<command::Command>& task);
 
 class TaskTracker {
 public:

@@ -150,6 +150,47 @@ private slots:
         QCOMPARE(!isUnplanned(startTask(task.toStdString()), move.toStdString()), isPlanned);
     }
 
+    /// The lesson has cut the link 1<->2 and crashed node 3 before the task.
+    void moveIsJudgedByItsEffect_data() {
+        QTest::addColumn<QString>("task");
+        QTest::addColumn<QString>("move");
+        QTest::addColumn<bool>("isPlanned");
+        const auto add = [](const char* task, const char* move, bool isPlanned) {
+            QTest::addRow("%s for %s", move, task) << task << move << isPlanned;
+        };
+        add("restart 3", "restart all", true);
+        add("kill 1", "kill 1,3", true);
+        add("kill 1", "stop 1", true);
+        add("kill 1", "kill all", false);
+        add("cut 1<->3", "cut 1<->all", true);
+        add("cut 1<->3", "cut 3<->all", false);
+        add("heal 1<->2", "heal all", true);
+        add("heal 1->2", "heal all", false);
+        add("heal all", "heal all", true);
+    }
+    void moveIsJudgedByItsEffect() {
+        QFETCH(QString, task);
+        QFETCH(QString, move);
+        QFETCH(bool, isPlanned);
+        ScenarioRunner runner = startLesson(Preamble + "cut 1<->2\nkill 3\n" + Question + "task \"T\"\n  " +
+                                            task.toStdString() + "\nwait 1s\nexplain \"E\"\n");
+        runner.continueLesson();
+        runner.step();
+        QCOMPARE(!isUnplanned(runner, move.toStdString()), isPlanned);
+    }
+
+    void moveOfTheTaskSkipsTheQuestion() {
+        ScenarioRunner runner = startLesson(taskOf("  kill 3\n"));
+        for (const char* other : {"kill 1", "restart 3", "client eve at 3"}) {
+            runner.skipQuestionFor(command::parse(other).value());
+            QVERIFY2(runner.lessonPosition().stage == Stage::Question, other);
+        }
+
+        runner.skipQuestionFor(command::parse("kill leader").value());
+        QVERIFY(runner.lessonPosition().stage == Stage::Task);
+        QVERIFY(runner.simulator().isAlive(NodeId{3}));
+    }
+
     void clientOfTheTaskMayOnlyWrite() {
         ScenarioRunner runner = startTask("  client amy at 1\n  client amy: create /hello \"a\"\n");
         execute(runner, "client amy at 1");
