@@ -12324,6 +12324,10 @@ token (czxid) %4</source>
         <source>%1 and %2 more</source>
         <translation>%1 及另外 %2 个文件</translation>
     </message>
+    <message>
+        <source>Your previous run is under File &gt; Open recent.</source>
+        <translation>上一次运行已保存在“文件 &gt; 最近打开”中。</translation>
+    </message>
 </context>
 <context>
     <name>MessageLabel</name>

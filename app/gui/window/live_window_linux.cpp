@@ -37,6 +37,29 @@ void saveStartupMode(const cluster::AnyBackendOptions& backendOptions) {
     QSettings().setValue(u"window/started"_s, cluster::capabilitiesOf(backendOptions).isInMemory);
 }
 
+constexpr QLatin1StringView ResumeFileKey("window/resumeFile");
+constexpr QLatin1StringView ResumePageKey("window/resumePage");
+
+/// Saves what the next instance must open to continue with the window's lesson, run or recording.
+void saveResumePoint(MainWindow& window) {
+    const LessonState* lesson = window.lesson();
+    QString file = lesson ? lesson->lesson().file : window.runFiles().takeKeptRun();
+    if (file.isEmpty()) file = window.info().recordingFile;
+
+    QSettings settings;
+    settings.setValue(ResumeFileKey, file);
+    settings.setValue(ResumePageKey, lesson ? static_cast<int>(lesson->position().pageNumber) : 1);
+}
+
+void openResumePoint(RunFiles& files) {
+    QSettings settings;
+    const QString file = settings.value(ResumeFileKey).toString();
+    const std::size_t page = std::max(1U, settings.value(ResumePageKey).toUInt());
+    settings.remove(ResumeFileKey);
+    settings.remove(ResumePageKey);
+    if (!file.isEmpty()) files.openScenarioFile(file, /*replay=*/false, page);
+}
+
 }  // namespace
 
 int runGuiApplication(const cli::Invocation& invocation) {
@@ -91,8 +114,9 @@ int runGuiApplication(const cli::Invocation& invocation) {
     });
 
     SessionSwitcher sessions(ui, simulator, options.ensemble.clientPort);
-    QObject::connect(&sessions.window(), &MainWindow::closed, &sessions, [&restarts](bool wantsRestart) {
+    QObject::connect(&sessions.window(), &MainWindow::closed, &sessions, [&restarts, &sessions](bool wantsRestart) {
         restarts = wantsRestart;
+        if (restarts) saveResumePoint(sessions.window());
         QApplication::quit();
     });
     QObject::connect(&sessions, &SessionSwitcher::sessionReplaced, saveStartupMode);
@@ -105,6 +129,7 @@ int runGuiApplication(const cli::Invocation& invocation) {
     sessions.start(backendOptions, hasUsedSimulator || hasChosenEnsemble ? Immediately : OnDemand);
 
     RunFiles& files = sessions.window().runFiles();
+    if (!hasChosenEnsemble) openResumePoint(files);
     if (opensLogs) files.openFiles(QStringList{options.path} + options.moreLogs);
     if (remote) emit files.connectionRequested(remote->connectString);
     return QApplication::exec();

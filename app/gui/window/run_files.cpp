@@ -366,6 +366,7 @@ void RunFiles::keepRun(const QString& text) {
     m_shown.run->markSaved();
     addRecentFile(file, /*replay=*/true, m_shown.run->index.liveState().now().ms() / 1000);
     m_recentFiles.pruneKeptRuns();
+    m_keptRun = file;
     onKept();
 }
 

@@ -72,6 +72,8 @@ public:
     void save(const QString& steps);
     /// Saves scenario text to the folder of recent runs.
     void keepRun(const QString& text);
+    /// Returns the file of the run that keepRun() has saved last, and forgets it. It is empty if there is none.
+    QString takeKeptRun() { return std::exchange(m_keptRun, {}); }
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
     void addRecentFile(const QString& file, bool replay = false, qint64 seconds = 0);
@@ -155,6 +157,7 @@ private:
     std::optional<quint16> m_port;
     QPointer<tabs::NewEnsembleDialog> m_dialog;
     ShownRun m_shown;
+    QString m_keptRun;
     QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QPointer<QAction> m_save;
     Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};
