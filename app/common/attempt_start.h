@@ -34,7 +34,9 @@ struct AttemptStart {
     bool isWatched() const { return kind == Kind::Replay || kind == Kind::Solution; }
     /// A manual task starts paused, unless the student first answers a question or watches moves.
     bool startsInManualDelivery(const LessonPage& page) const {
-        return page.goalOptions && page.goalOptions->isManual && !isWatched() && (page.isExercise() || isRetry());
+        const bool isManual = page.goalOptions && page.goalOptions->isManual;
+        const bool startsWithQuestion = !page.isExercise() && !isRetry();
+        return isManual && !startsWithQuestion && !isWatched();
     }
 };
 

@@ -95,7 +95,7 @@ void LessonController::setWindow(MainWindow& window) {
     m_window = &window;
     auto* bar = ui::named(new tabs::WhatIfBox(m_lesson, Qt::Horizontal), u"lessonBar"_s);
     m_bar = bar;
-    window.frame().addBarAbovePlayer(bar);
+    window.frame().addFooter(bar);
 
     connect(bar, &tabs::WhatIfBox::lessonRequested, this, [this] {
         m_window->frame().open(u"learn"_s);
@@ -110,7 +110,9 @@ void LessonController::setWindow(MainWindow& window) {
 }
 
 void LessonController::updateWindow() {
-    m_bar->setVisible(m_lesson.page() && !isFinished() && m_window->frame().currentTab().name != u"learn");
+    const ui::Tab& tab = m_window->frame().currentTab();
+    const bool showsRunWithoutPanel = tab.hasTimeBar && tab.name != u"learn";
+    m_bar->setVisible(showsRunWithoutPanel && m_lesson.page() && !isFinished());
     m_window->playbackController().setHeldByLesson(m_lesson.holdsClock());
 }
 

@@ -20,7 +20,7 @@ public:
                      LessonState& lesson, const backend::SimulatorBackendOptions& options);
     ~LessonController() override;
 
-    /// Must be called before control returns to the event loop, and again for each window that replaces this one.
+    /// Call this once the window shows the run, before control returns to the event loop.
     void setWindow(MainWindow& window);
 
 private:

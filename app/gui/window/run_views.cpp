@@ -196,13 +196,6 @@ void RunViews::addBars() {
     if (m_info.capabilities.isReadOnly) m_timeline->setRunKind(views::TimeBand::RunKind::Recording);
     m_timeline->setClients(m_run.clients);
     m_timeline->setBranches(m_live.branches());
-
-    // A lesson is short, so its axis must not keep the length of a branch that the user has left.
-    connect(&m_live.branches(), &model::BranchState::replayFinished, m_timeline, [this] {
-        if (m_info.lesson && m_live.branches().current() == 0)
-            m_timeline->setRunKind(views::TimeBand::RunKind::Scenario);
-    });
-
     m_frame.setBars(captionBar, new views::TimeControls(m_context, *m_playback, *m_captions, m_timeline));
 
     auto* wholeHistory = new QWidget;
@@ -257,6 +250,7 @@ void RunViews::addLearnTab(ui::Tab explore) {
     hooks.startWorkshop = [this](qsizetype workshop) { m_window.workshopPosition()->start(workshop); };
     hooks.toggleRules = [this] { m_panels->toggleRules(); };
     hooks.hurry = [this] { m_playback->hurry(); };
+    hooks.setLessonShown = [this](bool isShown) { m_frame.setEnsembleShown(false, /*hasTimeBar=*/isShown); };
     m_frame.addTab(tabs::learnTab(m_context, m_info.lesson.get(), hooks));
 }
 

@@ -59,7 +59,7 @@ QList<tabs::Workshop> builtInWorkshops() {
 
 void addWorkshopBar(MainWindow& window) {
     auto* bar = new tabs::WorkshopBar(builtInWorkshops(), window.workshopPosition(), &window.frame());
-    window.frame().setFooter(bar);
+    window.frame().addFooter(bar);
     QObject::connect(bar, &tabs::WorkshopBar::openRequested, &window,
                      [&window](const QString& target) { openWorkshopTarget(window, target); });
 }

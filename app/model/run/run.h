@@ -1,5 +1,4 @@
-// The data for one run: its trace, cluster state, events, clients and view state. Windows do not own a Run, so they can
-// be rebuilt without losing it.
+// The data for one run: its trace, cluster state, events, clients and view state.
 #pragma once
 
 #include "app/model/clients/client_info.h"

@@ -19,7 +19,8 @@ struct LearnHooks {
     std::function<void()> toggleRules = [] {};  ///< Opens or closes the Rules panel.
     std::function<void()> hurry = [] {};        ///< Passes quickly to the next caption.
     std::function<void(qsizetype workshop)> startWorkshop = [](qsizetype) {};
-    std::function<void()> setUpState = [] {};  ///< Opens the dialog for a given state.
+    std::function<void(bool isShown)> setLessonShown = [](bool) {};  ///< The list can replace the lesson.
+    std::function<void()> setUpState = [] {};                        ///< Opens the dialog for a given state.
 };
 
 /// `current` is the lesson being played, or null.

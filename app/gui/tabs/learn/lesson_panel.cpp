@@ -222,10 +222,9 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
     if (!key->matches(QKeySequence::MoveToNextPage) || !isVisible() || !isInThisWindow) return false;
 
     const bool awaitsResume = m_playbackState == PlaybackState::Paused && m_lesson.position().stage == Stage::Playing;
-    if (m_playbackState == PlaybackState::ViewingHistory || awaitsResume) return false;
-
     const bool isTrying = m_lesson.canShowSolution() && m_lesson.canUndoMove() && !m_lesson.canContinue();
-    if (m_lesson.isLeft() || isTrying) return false;
+    if (m_playbackState == PlaybackState::ViewingHistory) return false;
+    if (!m_lesson.isLeft() && (awaitsResume || isTrying)) return false;
 
     event->accept();
     if (event->type() == QEvent::KeyPress && !key->isAutoRepeat()) advance();
@@ -233,6 +232,8 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void LessonPanel::advance() {
+    if (m_lesson.isLeft()) return m_lesson.returnToStep();
+
     const Stage stage = m_lesson.position().stage;
     if (stage == Stage::Task && !m_lesson.canContinue()) {
         if (m_doIt->isVisible()) m_doIt->click();

@@ -26,6 +26,8 @@ LessonView::LessonView(const model::ViewContext& context, LessonState& lesson, c
     ui::hbox(m_player, ui::NoMargins, {{m_mainView, 1}})->setSpacing(0);
     addWidget(m_player);
 
+    connect(this, &LessonView::currentChanged, this, [this] { m_hooks.setLessonShown(currentWidget() == m_player); });
+
     saveLastOpenedLesson(lesson.lesson().file);
     setFocusProxy(m_mainView);
 

@@ -40,7 +40,8 @@ WindowFrame::WindowFrame(QWidget* parent)
     : QWidget(parent),
       m_tabStrip(new TabStrip(this)),
       m_notice(new NoticeBar(&m_tabStrip->gap())),
-      m_body(new FrameBody(this)) {
+      m_body(new FrameBody(this)),
+      m_footer(new QWidget(this)) {
     m_tabStrip->setAutoFillBackground(true);
 
     m_revealTimer.setSingleShot(true);
@@ -51,7 +52,8 @@ WindowFrame::WindowFrame(QWidget* parent)
         updateBarVisibility();
     });
 
-    vbox(this, NoMargins, {m_tabStrip, {m_body, 1}})->setSpacing(0);
+    vbox(m_footer, NoMargins, {})->setSpacing(0);
+    vbox(this, NoMargins, {m_tabStrip, {m_body, 1}, m_footer})->setSpacing(0);
 
     connect(m_tabStrip, &TabStrip::currentChanged, this, [this](int index) { open(index); });
     connect(m_tabStrip, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
@@ -148,9 +150,8 @@ void WindowFrame::setOverlaysAllowed(const QString& name, bool allowed) {
     if (std::exchange(m_tabs[indexOf(name)].allowsOverlays, allowed) != allowed) updateBarVisibility();
 }
 
-void WindowFrame::setFooter(QWidget* footer) {
-    m_footer = footer;
-    layout()->addWidget(footer);
+void WindowFrame::addFooter(QWidget* footer) {
+    static_cast<QBoxLayout*>(m_footer->layout())->insertWidget(0, footer);
 }
 
 /// QWidget::setTabOrder() can split the focus chain into loops if widgets have focus proxies or are created later.
@@ -249,8 +250,7 @@ void WindowFrame::placeOverlays() {
     if (!currentTab().allowsOverlays) return;
 
     const int lowerHeight = m_lowerBars->sizeHint().height();
-    const int footerHeight = m_footer && !m_footer->isHidden() ? m_footer->height() : 0;
-    const int captionTop = height() - footerHeight - m_captionBar->height();
+    const int captionTop = height() - m_footer->height() - m_captionBar->height();
 
     m_lowerBars->setGeometry(0, captionTop - lowerHeight, width(), lowerHeight);
     m_lowerBars->raise();

@@ -32,8 +32,8 @@ public:
     /// Closes the current tab. Deletes the bars, the panels, and each tab without Tab::outlivesRun.
     void clear();
     void setCornerWidget(QWidget* corner);
-    /// Adds a bar below all others. It is visible on every tab and in presenter mode, unless it hides itself.
-    void setFooter(QWidget* footer);
+    /// Adds a bar below the player. It is visible on every tab and in presenter mode, unless it hides itself.
+    void addFooter(QWidget* footer);
     /// Returns the menu of the button at the right end of the tab strip.
     QMenu& mainMenu();
     /// Opens that menu for the keyboard, also in presenter mode.
@@ -86,8 +86,8 @@ private:
     TabStrip* m_tabStrip;
     NoticeBar* m_notice;
     FrameBody* m_body;
+    QWidget* m_footer;
     CaptionBar* m_captionBar = nullptr;
-    QWidget* m_footer = nullptr;
     QWidget* m_lowerBars = nullptr;  ///< The player and the bars above it.
     QTimer m_revealTimer;            ///< Hides the revealed bars.
     Qt::Edges m_revealedEdges;

@@ -70,6 +70,11 @@ void TimeBand::setRunKind(RunKind kind) {
 void TimeBand::setBranches(const model::BranchState& branches) {
     m_branches = &branches;
     connect(&branches, &model::BranchState::changed, this, qOverload<>(&QWidget::update));
+
+    // A scenario is short, so its axis must not keep the length of a branch that the user has left.
+    connect(&branches, &model::BranchState::replayFinished, this, [this] {
+        if (m_runKind == RunKind::Scenario && m_branches->current() == 0) resetZoom();
+    });
 }
 
 std::vector<model::BranchFork> TimeBand::forks() const {

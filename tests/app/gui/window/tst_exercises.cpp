@@ -11,6 +11,8 @@
 
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/worksheet.h"
+#include "app/gui/views/playback/caption_controller.h"
+#include "app/gui/views/timeline/time_band.h"
 #include "app/gui/window/run_files.h"
 #include "app/model/clients/placed_clients.h"
 #include "tests/support/windows.h"
@@ -307,11 +309,68 @@ private slots:
         QVERIFY(bar.isVisibleTo(&student.window()));
         QVERIFY(test::child<QLabel>(bar, "whatIfText").text().contains(u"paused at step 1"));
 
-        student.submit("kill leader");
+        student.setPresenting(true);
+        QVERIFY(bar.isVisibleTo(&student.window()));
+
+        student.submit("freeze leader");
         QVERIFY(student.seesLeader(2));
         QVERIFY(student.replays([&] { test::child<QAbstractButton>(bar, "whatIfReturn").click(); }));
         QCOMPARE(student.tab(), u"learn"_s);
         QVERIFY(student.position().stage == Stage::Question && student.isAlive(3));
+    }
+
+    void taskBeforeAnswerStaysInLesson() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.openTab("explore");
+        student.submit("kill leader");
+
+        QVERIFY(student.reaches(Stage::Explanation) && student.seesLeader(2));
+        QCOMPARE(student.branches().all().size(), 1UZ);
+        student.openTab("learn");
+        QVERIFY(student.goesToNextStep());
+    }
+
+    void pageDownReturnsFromBranchAndRestoresTimeline() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        const auto& timeline = student.child<views::TimeBand>("timeBand");
+        const auto positionOfQuestion = [&, asked = student.now()] { return timeline.axis().pixelOf(asked); };
+        const double before = positionOfQuestion();
+
+        student.submit("kill 1");
+        QVERIFY(student.hasLeftLesson());
+        EVENTUALLY_VERIFY(positionOfQuestion() < before);
+
+        QVERIFY(student.replays([&] { QTest::keyClick(student.frame().currentView(), Qt::Key_PageDown); }));
+        QVERIFY(!student.lesson().isLeft() && student.isAlive(1));
+        QCOMPARE(student.branches().all().size(), 2UZ);
+        QCOMPARE(positionOfQuestion(), before);
+    }
+
+    void listHasNoBarsOfTheLesson() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.clickInTab("lessonName");
+        QVERIFY(!student.child("timeBand").isVisibleTo(&student.window()));
+
+        student.openTab("explore");
+        test::child<QAbstractButton>(student.child("lessonBar"), "whatIfReturn").click();
+        QVERIFY(student.child("timeBand").isVisibleTo(&student.window()));
+        QVERIFY(student.inTab("lessonNext").isVisibleTo(&student.window()));
+    }
+
+    void nextRunSaysWhereTheBranchesAre() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.submit("kill 1");
+        EVENTUALLY_VERIFY(student.lesson().canUndoMove());
+
+        const auto openOther = [&] {
+            student.window().runFiles().openScenarioFile(builtInScenarioFile(u"two_of_three"_s));
+        };
+        QVERIFY(student.isReplacedBy(openOther));
+        QVERIFY(student.window().runViews().captionController().notice().contains(u"Open recent"));
     }
 
     /// A branch without moves is not worth keeping.

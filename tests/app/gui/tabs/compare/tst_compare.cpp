@@ -562,7 +562,7 @@ private slots:
         QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"no stronger model is confirmed"_s));
     }
 
-    /// A language change recreates the page while the run continues.
+    /// The run belongs to the window, not to the page.
     void recreatedPageShowsSameRun() {
         ShownComparison comparison;
         comparison.runTo(5s);
