@@ -34,6 +34,22 @@ class Faults(ApacheCase):
         self.assertEqual(run.returncode, 0, output)
         return output
 
+    def test_trace_removes_watch_only_if_server_has_replaced_it(self):
+        add_watch, get_data, set_data, create = 106, 4, 5, 1
+        self.create("--servers", 2)
+        session = wire.Session(self.port)
+        self.addCleanup(session.close)
+        session.ask("create", create, wire.create("/both"))
+        session.ask("addWatch", add_watch, wire.number("/both", 0))
+        session.ask("getData", get_data, wire.watch("/both", True))
+        for value in b"one", b"two":
+            session.ask("setData", set_data, wire.set_data("/both", value))
+        session.ask("create", create, wire.create("/last"))
+
+        require(lambda: "/last" in self.cluster.history("trace"), "the trace has all requests")
+        is_replaced = sum("event 3 /both" in line for line in session.log) == 1  # True before ZooKeeper 3.9.
+        self.assertEqual("watches on /both removed" in self.cluster.history("trace"), is_replaced)
+
     def test_client_faults_and_watches(self):
         self.create()
         zk = self.client()

@@ -38,6 +38,30 @@ void ClientRelay::record(const trace::Event& event, std::optional<Text> text) {
     m_context.recorder.onEventEmitted({event, nullptr, std::move(text)});
 }
 
+// --- Watches -------------------------------------------------------------------------------------------------------
+
+void ClientRelay::recordWatchSet(WatchKind kind, const std::string& path) {
+    record(trace::WatchSet{m_id, m_session, kind, {}}, path);
+    if (!m_settings.hasIndependentWatches) recordCorrections(m_watches.onSet(path, kind), path);
+}
+
+void ClientRelay::recordWatchRemoved(tree::WatcherType type, const std::string& path) {
+    record(trace::WatchRemoved{m_id, m_session, type, {}}, path);
+    if (!m_settings.hasIndependentWatches) recordCorrections(m_watches.onRemoved(path, type), path);
+}
+
+void ClientRelay::recordWatchFired(const codec::WatcherEvent& event) {
+    record(trace::WatchFired{m_id, m_session, event.type, {}}, event.path);
+    if (!m_settings.hasIndependentWatches) recordCorrections(m_watches.onFired(event.path, event.type), event.path);
+}
+
+void ClientRelay::recordCorrections(const WatchCorrections& corrections, const std::string& path) {
+    for (const tree::WatcherType type : corrections.removed)
+        record(trace::WatchRemoved{m_id, m_session, type, {}}, path);
+    for (const WatchKind kind : corrections.set)
+        record(trace::WatchSet{m_id, m_session, kind, {}}, path);
+}
+
 // --- Faults --------------------------------------------------------------------------------------------------------
 
 void ClientRelay::applyFault() {
@@ -266,7 +290,7 @@ void ClientRelay::onRequest(const codec::DecodedRequest& frame) {
                                       {WatchKind::PersistentRecursive, &restored->persistentRecursiveWatches}}) {
         for (const std::string& path : *paths) {
             record(trace::WatchRestored{m_id, m_session, kind, restored->relativeZxid, {}}, path);
-            record(trace::WatchSet{m_id, m_session, kind, {}}, path);
+            recordWatchSet(kind, path);
         }
     }
 }
@@ -293,7 +317,7 @@ Result<void> ClientRelay::onResponse(const std::string& payload) {
         QS_TRY(event);
         m_context.replica.onWatchEvent(*event);
         if (m_gate.shutsAtEvent(event->path)) m_settings.requestAdmission(m_id);
-        if (!m_gate.isShut()) record(trace::WatchFired{m_id, m_session, event->type, {}}, event->path);
+        if (!m_gate.isShut()) recordWatchFired(*event);
         return {};
     }
     if (m_gate.shutsAtResponse(header->xid)) m_settings.requestAdmission(m_id);
@@ -330,8 +354,8 @@ void ClientRelay::onReturn(const Call& call, const codec::ReplyHeader& header, s
     if (m_gate.isShut()) return;
     if (isWrite && isOk && m_dropsResponse) return drop(makeText<Phrase::ResponseDropped>());
     if (call.addedWatch && (isOk || (header.error == ErrorCode::NoNode && call.addedWatch == WatchKind::ExistsWatch)))
-        record(trace::WatchSet{m_id, m_session, *call.addedWatch, {}}, call.path);
-    if (call.removedWatches && isOk) record(trace::WatchRemoved{m_id, m_session, *call.removedWatches, {}}, call.path);
+        recordWatchSet(*call.addedWatch, call.path);
+    if (call.removedWatches && isOk) recordWatchRemoved(*call.removedWatches, call.path);
     record(trace::ClientReturn{m_id, m_session, call.xid, call.opcode, header.error, header.zxid, content,
                                replica::oversizedBytesOf(size)});
     if (call.opcode == std::to_underlying(codec::Opcode::CloseSession))

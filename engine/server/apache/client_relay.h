@@ -7,6 +7,7 @@
 #include <map>
 
 #include "engine/server/apache/relay.h"
+#include "engine/server/apache/single_mode_watches.h"
 #include "engine/server/control/control_command.h"
 #include "engine/server/control/trace_queue.h"
 #include "engine/server/replica/request_gate.h"
@@ -21,6 +22,7 @@ struct ClientSettings {
     RequestPattern heldRequests;
     control::RecorderState recorderState = control::RecorderState::Current;
     std::function<void(ConnectionId)> requestAdmission;  ///< Empty unless control::RequireAdmission is in effect.
+    bool hasIndependentWatches = true;                   ///< See control::hasIndependentWatches().
 };
 
 class ClientRelay final : public Relay {
@@ -83,6 +85,10 @@ private:
     Result<void> onResponse(const std::string& payload);
     void onReturn(const Call& call, const codec::ReplyHeader& header, std::uint64_t content, std::size_t size);
     void record(const trace::Event& event, std::optional<Text> text = {});
+    void recordWatchSet(tree::WatchKind kind, const std::string& path);
+    void recordWatchRemoved(tree::WatcherType type, const std::string& path);
+    void recordWatchFired(const codec::WatcherEvent& event);
+    void recordCorrections(const WatchCorrections& corrections, const std::string& path);
 
     const ClientSettings& m_settings;
     const ConnectionId m_id;
@@ -93,6 +99,7 @@ private:
     replica::RequestGate m_gate;
     replica::RequestTracing m_tracing;
     std::deque<Call> m_calls;
+    SingleModeWatches m_watches;  ///< Unused if the server has independent watches.
     SessionId m_session;
     Zxid m_lastZxidSeen;
     std::int32_t m_requestedTimeoutMs = 0;

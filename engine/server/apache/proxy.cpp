@@ -20,7 +20,8 @@ InferredReplica startReplica(server::TraceRecorder& recorder, const config::ZooC
 }  // namespace
 
 Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::TraceQueue& traceQueue,
-             const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found)
+             const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found,
+             bool hasIndependentWatches)
     : m_supervisor(supervisor),
       m_recorder(self, {.membership = config.ensemble.membership(), .coverage = trace::ProxyCoverage}),
       m_traceSender(loop, traceQueue, m_recorder, traceCallbacks(config)),
@@ -30,7 +31,9 @@ Proxy::Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::T
       m_peers(m_context),
       m_clientPort(loop, PublicAddress, config.clientAddress->port, server::PeerPolicy::Anyone,
                    std::bind_front(&Proxy::acceptClient, this)),
-      m_pollTimer(loop) {}
+      m_pollTimer(loop) {
+    m_clientSettings.hasIndependentWatches = hasIndependentWatches;
+}
 
 /// A port of the proxy is open only while the server's port is open. Clients and peers react differently to a refused
 /// connection than to one that is accepted and then closed.

@@ -13,7 +13,8 @@ class Proxy {
 public:
     /// `found` is what the server had on disk before it started.
     Proxy(asio::io_context& loop, server::ControlLink& supervisor, control::TraceQueue& traceQueue,
-          const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found);
+          const config::ZooConfig& config, NodeId self, const storage::RecoveryResult& found,
+          bool hasIndependentWatches);
 
     /// Opens the ports. The event loop throws std::runtime_error if a port is unavailable.
     void start() { poll(); }

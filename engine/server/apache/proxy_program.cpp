@@ -35,7 +35,7 @@ int failStartup(const Error& error) {
 }
 
 /// Runs until the supervisor closes the control channel. If the proxy exits first, the supervisor kills the server.
-int runProxy(config::ZooConfig config, NodeId self, Result<storage::RecoveryResult> found) {
+int runProxy(config::ZooConfig config, NodeId self, Result<storage::RecoveryResult> found, bool hasIndependentWatches) {
     if (config.sessionSecret.empty()) config.sessionSecret = control::clusterSessionSecret();
     server::raiseOpenFileLimit();
     asio::io_context loop(1);
@@ -49,7 +49,7 @@ int runProxy(config::ZooConfig config, NodeId self, Result<storage::RecoveryResu
         server::shortenLogForTracing(out.state);
         return out;
     };
-    Proxy proxy(loop, **link, **traceQueue, config, self, takeState());
+    Proxy proxy(loop, **link, **traceQueue, config, self, takeState(), hasIndependentWatches);
     for (const control::ControlCommand& command : *commands)
         proxy.execute(command);
     (*link)->setCommandHandler(std::bind_front(&Proxy::execute, &proxy), [&proxy] { proxy.flushTrace(); });
@@ -123,7 +123,7 @@ int launch(const std::string& home, const std::string& file) {
     if (proxy < 0) return failStartup({"cannot start the proxy", std::strerror(errno)});
     if (proxy > 0) return becomeServer(*command, parseInteger<int>(descriptor).value_or(-1));
     platform::exitWithParent(server);
-    return runProxy(*config, *self, std::move(found));
+    return runProxy(*config, *self, std::move(found), control::hasIndependentWatches(*installation));
 }
 
 int parseAndRun(int argc, char** argv) {

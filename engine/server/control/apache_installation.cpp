@@ -101,4 +101,8 @@ Result<ApacheInstallation> findApacheInstallation(const std::string& home) {
     return Error{{}, makeText<Phrase::ApacheNotFound>(home)};
 }
 
+bool hasIndependentWatches(const ApacheInstallation& installation) {
+    return majorAndMinor(installation.version) >= std::pair{3, 9};
+}
+
 }  // namespace qs::control

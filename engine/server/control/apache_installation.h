@@ -18,6 +18,8 @@ std::string defaultApacheHome();
 /// `home` is an unpacked binary release, or the directory of Debian's package or of its JAR files. Java is taken from
 /// $JAVA_HOME, or else from $PATH. Fails if either is missing or too old. Does not run any program.
 Result<ApacheInstallation> findApacheInstallation(const std::string& home);
+/// Returns whether a connection can have watches of several modes on one path, as it can since ZooKeeper 3.9.
+bool hasIndependentWatches(const ApacheInstallation& installation);
 
 /// The name of the directory inside dataDir that holds the files which the proxy generates for the Java runtime.
 inline constexpr const char* ProxyDirectoryName = "proxy";
