@@ -113,7 +113,7 @@ qs_module(server/apache USES base base/cli base/io base/platform zookeeper/tree 
 qs_module(server/guard USES base/platform)
 
 qs_module(simulation/executor USES base trace/command trace/record client/recipes)
-qs_module(simulation/simulator USES base zookeeper/codec trace/command trace/record analysis client/session
+qs_module(simulation/simulator USES base zookeeper/tree zookeeper/codec trace/command trace/record analysis client/session
           client/recipes protocols/common protocols/zab protocols/paxos protocols/raft protocols/eventual server/replica
           server/storage server/wire simulation/executor)
 qs_module(simulation/scenario USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/stream trace/text

@@ -10,8 +10,23 @@
 #include "engine/simulation/simulator/client_network.h"
 #include "engine/simulation/simulator/given_state.h"
 #include "engine/simulation/simulator/peer_connections.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
 
 namespace qs::simulator {
+
+namespace {
+
+/// Returns the digest of the tree after `txn`, or nullopt if the tables do not have it. A failed transaction has none
+/// of its own.
+std::optional<std::uint64_t> digestAfter(trace::TxnRef txn, const trace::Tables& tables) {
+    for (; tables.txn(txn); txn = tables.previous(txn)) {
+        if (const trace::TreePtr& tree = tables.treeAfter(txn)) return tree->digest();
+        if (tables.txn(txn)->treeDigest != 0) return tables.txn(txn)->treeDigest;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
 
 NodeManager::NodeManager(const SimulatorConfig& config)
     : m_config(config),
@@ -99,9 +114,7 @@ void NodeManager::start(NodeId id, bool crashesAtOnce) {
     node.process->start(effects);
     if (!crashesAtOnce) return apply(id, node, effects);
 
-    const auto report = [&](protocols::Emit& e) {
-        m_journal->write(id, e.event, node.disk.predecessorOf(e.event.txn, m_journal->tables()));
-    };
+    const auto report = [&](protocols::Emit& e) { writeEvent(id, node, e.event); };
     effects.forEach(overload{report, [](auto&) {}});
     kill(id);
 }
@@ -197,6 +210,59 @@ void NodeManager::handle(const NodeReady& ready) {
     chargeEvent(ready.node);
 }
 
+void NodeManager::writeEvent(NodeId id, SimNode& node, const trace::EmittedEvent& emitted) {
+    const bool isZxidAmbiguous =
+        emitted.txn && traitsOf(m_config.protocol).hasRequestLog && m_config.variant.isUnsafe();
+    if (isZxidAmbiguous) return writeOwnHistory(id, node, emitted);
+
+    m_journal->write(id, emitted, node.disk.predecessorOf(emitted.txn, m_journal->tables()));
+}
+
+/// Without a safety rule, the replicas of a request log can execute different entries in one slot. A zxid then
+/// identifies neither the predecessor of a transaction, nor the last transaction of a snapshot.
+void NodeManager::writeOwnHistory(NodeId id, SimNode& node, trace::EmittedEvent emitted) {
+    const trace::Interner& tables = m_journal->tables();
+    const Zxid zxid = emitted.txn->zxid;
+    const bool followsLastApplied = tables.zxid(node.lastAppliedTxn).value + 1 == zxid.value;
+    const trace::TxnRef previous =
+        followsLastApplied ? node.lastAppliedTxn : node.disk.predecessorOf(emitted.txn, tables);
+
+    if (auto* reset = std::get_if<trace::TreeReset>(&emitted.event)) {
+        const tree::Tree& loadedTree = *node.process->tree();
+        if (tree::isPlaceholder(*emitted.txn)) {
+            reset->txn = findLastTxnOfSnapshot(node, zxid);
+        } else if (loadedTree.lastZxid() == zxid) {
+            // Recovery can execute entries that no record shows. A transaction that is new to the trace needs its tree.
+            reset->txn = m_journal->internTxn(emitted.txn, {}, std::make_shared<const tree::Tree>(loadedTree));
+        }
+        if (reset->txn) emitted.txn = nullptr;
+    }
+    m_journal->write(id, emitted, previous);
+
+    const trace::Record& written = m_journal->pendingRecords().back();
+    if (const auto* applied = trace::as<trace::Applied>(written)) node.lastAppliedTxn = applied->txn;
+    if (const auto* loaded = trace::as<trace::TreeReset>(written)) node.lastAppliedTxn = loaded->txn;
+}
+
+/// Returns the transaction with this zxid that has led to the node's tree, or 0 if there is none. The snapshot is
+/// usually the node's own, but can also be that of a peer.
+trace::TxnRef NodeManager::findLastTxnOfSnapshot(const SimNode& node, Zxid zxid) const {
+    const trace::Interner& tables = m_journal->tables();
+    const auto findInHistoryOf = [&](const SimNode& owner) {
+        trace::TxnRef found = owner.lastAppliedTxn;
+        while (tables.zxid(found) > zxid)
+            found = tables.previous(found);
+
+        const bool hasSameDigest = digestAfter(found, tables) == node.process->tree()->digest();
+        return tables.zxid(found) == zxid && hasSameDigest ? found : trace::TxnRef{};
+    };
+
+    if (const trace::TxnRef own = findInHistoryOf(node)) return own;
+    for (const auto& [id, peer] : m_nodes)
+        if (const trace::TxnRef found = findInHistoryOf(peer)) return found;
+    return {};
+}
+
 void NodeManager::scheduleSlices(NodeId id, SimNode& node) {
     constexpr VirtualTime SliceDuration = VirtualTime::ofMs(1);
     const auto schedule = [&](ConnectionId connection) {
@@ -239,7 +305,7 @@ void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {
         [&](protocols::CloseConnection& e) { m_peers->close(id, e); },
         [&](protocols::Emit& e) {
             m_clientNetwork->trackSessions(e.event);
-            m_journal->write(id, e.event, node.disk.predecessorOf(e.event.txn, m_journal->tables()));
+            writeEvent(id, node, e.event);
         },
         [&](protocols::ClientSend& e) {
             m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes);

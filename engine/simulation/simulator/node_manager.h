@@ -24,6 +24,8 @@ struct SimNode {
     bool isFrozen = false;
     SimulatedDisk disk;
     SavedConfiguration configuration;  ///< Disk faults do not affect it.
+    /// The last transaction that any process of the node has applied. Set only by NodeManager::writeOwnHistory().
+    trace::TxnRef lastAppliedTxn;
     /// True if an fsync is blocked by a `hold` fault until NodeManager::finishSync() is called.
     bool hasHeldSync = false;
     struct Timer {
@@ -140,6 +142,9 @@ private:
     void updateClock(NodeId id);
     SimNode& mutableNode(NodeId id) { return const_cast<SimNode&>((*this)[id]); }
     void apply(NodeId id, SimNode& node, EffectList& effects);
+    void writeEvent(NodeId id, SimNode& node, const trace::EmittedEvent& emitted);
+    void writeOwnHistory(NodeId id, SimNode& node, trace::EmittedEvent emitted);
+    trace::TxnRef findLastTxnOfSnapshot(const SimNode& node, Zxid zxid) const;
     void scheduleSlices(NodeId id, SimNode& node);
     void reportGate(NodeId id, ConnectionId connection);
     void onPersisted(NodeId id, std::uint64_t persist);
