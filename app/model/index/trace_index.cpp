@@ -153,6 +153,12 @@ bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica) {
     return replica.lastAppliedZxid > index.tables().zxid(replica.lastCommittedTxn);
 }
 
+/// Prefers the node's own tree, which may have diverged from the history.
+tree::Tree committedTreeOf(const TraceIndex& index, const NodeState& replica) {
+    const bool isAtCommit = replica.lastAppliedTxn && replica.lastAppliedTxn == replica.lastCommittedTxn;
+    return isAtCommit ? replica.tree : index.treeAfter(replica.lastCommittedTxn);
+}
+
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica) {
     const bool isCurrent = replica.isAlive && !hasTentativeChanges(index, replica);
     return isCurrent ? replica.tree : index.treeAfter(replica.lastCommittedTxn);

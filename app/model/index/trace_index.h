@@ -147,7 +147,9 @@ private:
 /// Returns whether the node's tree has changes that no client can read and that may be uncommitted. A prospective ZAB
 /// leader applies its whole log before a quorum has acknowledged it.
 bool hasTentativeChanges(const TraceIndex& index, const NodeState& replica);
-/// Returns the node's tree without such changes. For a node that is down, that is the tree after its last commit.
+/// Returns the tree after the node's last commit.
+tree::Tree committedTreeOf(const TraceIndex& index, const NodeState& replica);
+/// Returns the node's tree without tentative changes. For a node that is down, that is its committed tree.
 tree::Tree effectiveTreeOf(const TraceIndex& index, const NodeState& replica);
 
 }  // namespace qs::model

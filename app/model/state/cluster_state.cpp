@@ -51,6 +51,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace:
       m_protocol(settings.protocol),
       m_store(settings.storeRules) {
     if (traitsOf(m_protocol).hasRequestLog) m_slotLog.emplace(settings.membership.voters);
+    if (trace::canDiverge(settings)) m_divergedTrees.emplace();
 
     for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
@@ -166,6 +167,26 @@ void ClusterState::loseDisk(NodeState& node) {
 }
 
 // --- Writes --------------------------------------------------------------------------------------------------------
+
+/// Requires: the node's log position does not include the record yet.
+void ClusterState::updateTree(const trace::Record& r, NodeState& node) {
+    const auto treeAfter = [this](trace::TxnRef txn) { return m_treeCache->treeAfter(txn, *m_tables); };
+    if (m_divergedTrees) m_divergedTrees->apply(r, node.lastAppliedTxn, *m_tables, treeAfter);
+
+    const auto* applied = trace::as<trace::Applied>(r);
+    const auto* reset = trace::as<trace::TreeReset>(r);
+    if (!applied && !reset) return;
+
+    const trace::TxnRef txn = applied ? applied->txn : reset->txn;
+    if (const trace::TreePtr diverged = m_divergedTrees ? m_divergedTrees->treeOf(node.id) : nullptr) {
+        node.tree = *diverged;
+    } else if (applied && m_tables->previous(txn) == node.lastAppliedTxn && !m_tables->treeAfter(txn)) {
+        node.tree.apply(*m_tables->txn(txn));
+        m_treeCache->maybeAddKeyframe(txn, node.tree);
+    } else {
+        node.tree = treeAfter(txn);
+    }
+}
 
 const StoredVersions& ClusterState::diskAtOriginOf(trace::TxnRef txn) const {
     // The epoch field of a version's zxid holds the server that accepted the write.
@@ -295,7 +316,8 @@ void ClusterState::apply(const trace::Record& r) {
     // ZabState compares the record with the node's previous role and log position, so those are updated afterward.
     auto* found = findValue(m_nodes, r.node);
     NodeState& node = found ? *found : m_nullNode;
-    m_zab.apply(r, node, *m_tables, *m_treeCache);
+    m_zab.apply(r, node, *m_tables);
+    updateTree(r, node);
     applyEvent(r, node);
     node.updateRole(r);
     node.update(r, *m_tables);
@@ -382,13 +404,15 @@ void ClusterState::restore(const trace::Checkpoint& checkpoint) {
     m_seq = checkpoint.lastSeq;
     m_now = checkpoint.time;
     m_paxos.markBallotsIncomplete();
+    if (m_divergedTrees) m_divergedTrees.emplace(checkpoint.divergedTrees);
 
     trace::TxnRef newest;  // The newest write of any node.
     for (const auto& [id, log] : checkpoint.logs) {
         if (!m_nodes.contains(id)) continue;
         NodeState& node = m_nodes.at(id);
         node.logPosition() = log;
-        if (node.isAlive) node.tree = m_treeCache->treeAfter(log.lastAppliedTxn, *m_tables);
+        const trace::TreePtr diverged = m_divergedTrees ? m_divergedTrees->treeOf(id) : nullptr;
+        if (node.isAlive) node.tree = diverged ? *diverged : m_treeCache->treeAfter(log.lastAppliedTxn, *m_tables);
 
         const trace::TxnRef executed = node.isAlive ? log.lastAppliedTxn : log.lastCommittedTxn;
         if (m_slotLog) m_slotLog->setLastExecutedSlot(id, m_tables->zxid(executed).value);

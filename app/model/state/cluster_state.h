@@ -20,6 +20,7 @@
 #include "engine/analysis/projection.h"
 #include "engine/base/sites.h"
 #include "engine/trace/record/active_faults.h"
+#include "engine/trace/record/diverged_trees.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -161,6 +162,7 @@ public:
 
 private:
     void applyEvent(const trace::Record& r, NodeState& node);
+    void updateTree(const trace::Record& r, NodeState& node);
     void changeMembership(const trace::Record& r);
     void startProcess(NodeState& node);
     void endProcess(NodeState& node, trace::ExitKind how);
@@ -197,6 +199,7 @@ private:
     RecipeTracker m_recipes;
     Protocol m_protocol;
     StoreRules m_store;
+    std::optional<trace::DivergedTrees> m_divergedTrees;  ///< Set only if trace::canDiverge().
 };
 
 }  // namespace qs::model

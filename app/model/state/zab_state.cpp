@@ -19,15 +19,6 @@ constexpr std::size_t MaxCommittedProposals = 64;
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& treeCache) {
-    if (tables.previous(txn) != node.lastAppliedTxn || tables.treeAfter(txn)) {
-        node.tree = treeCache.treeAfter(txn, tables);
-        return;
-    }
-    node.tree.apply(*tables.txn(txn));
-    treeCache.maybeAddKeyframe(txn, node.tree);
-}
-
 }  // namespace
 
 // --- Proposals -----------------------------------------------------------------------------------------------------
@@ -144,20 +135,18 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- Applying records ----------------------------------------------------------------------------------------------
 
-void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& treeCache) {
+void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables) {
     using namespace trace;
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
-                   [](const OneOf<SnapshotStarted, ServingStarted, ServingStopped, EpochProposed, EpochEstablished,
-                                  PacketRejected> auto&) {},
+                   [](const OneOf<Applied, TreeReset, SnapshotStarted, ServingStarted, ServingStopped, EpochProposed,
+                                  EpochEstablished, PacketRejected> auto&) {},
                    [&](const TxnLogged& e) {
                        if (ProposalState* p = proposal(e.txn)) p->loggedBy.insert(r.node);
                    },
                    [&](const Persisted& e) { onPersisted(node, e); },
                    [&](const Proposed& e) { onProposed(e, r, tables); },
                    [&](const Committed& e) { onCommitted(e, r.at); },
-                   [&](const Applied& e) { applyTxn(node, e.txn, tables, treeCache); },
-                   [&](const TreeReset& e) { node.tree = treeCache.treeAfter(e.txn, tables); },
                    [&](const RoleChanged& e) { changeRole(node, e); },
                    [&](const VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.round, e.peerEpoch};

@@ -6,9 +6,9 @@
 #include <map>
 #include <tuple>
 
-#include "app/model/store/data_tree_cache.h"
 #include "engine/trace/record/membership_tracker.h"
 #include "engine/trace/record/record.h"
+#include "engine/trace/record/tables.h"
 
 namespace qs::model {
 
@@ -67,7 +67,7 @@ class ZabState {
 public:
     /// Applies the record if it is a log or ZAB event. `node` is the record's node, whose log position
     /// must not include the record yet.
-    void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& treeCache);
+    void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables);
     /// Handles an ACK that the leader received. An ACK of NEWLEADER has counter 0 and covers the whole log.
     void onAck(NodeId leader, NodeId from, Zxid zxid);
     /// Removes old committed proposals. See ClusterState::advance().

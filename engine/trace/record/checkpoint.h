@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/trace/record/diverged_trees.h"
 #include "engine/trace/record/log_position.h"
 
 namespace qs::trace {
@@ -25,6 +26,7 @@ struct Checkpoint {
     /// The position of each replica. It overrides the position that follows from `retained`.
     std::map<NodeId, LogPosition> logs;
     std::map<std::string, ClientProgress> clients;  ///< The built-in clients, by name.
+    DivergedTrees::Replicas divergedTrees = {};     ///< Empty unless a tree has diverged.
 
     /// Returns the newest transaction that any replica has committed, or an empty reference if there is none.
     /// `tables` is a Tables or a SegmentTables.

@@ -422,4 +422,16 @@ Checkpoint checkpointAfter(const Segment& segment, const tree::Tree& initial) {
     return out;
 }
 
+DivergedTrees::Replicas divergedTreesAfter(const Segment& segment, const tree::Tree& initial) {
+    const DivergedTrees::TreeAfter treeAfter = [&](TxnRef txn) { return segment.tables.treeAfter(txn, initial); };
+    DivergedTrees trees(segment.checkpoint.divergedTrees);
+    std::map<NodeId, LogPosition> logs = segment.checkpoint.logs;
+    for (const Record& record : segment.records) {
+        LogPosition& log = logs[record.node];
+        trees.apply(record, log.lastAppliedTxn, segment.tables, treeAfter);
+        log.update(record, segment.tables);
+    }
+    return trees.replicas();
+}
+
 }  // namespace qs::trace

@@ -134,12 +134,18 @@ void Recorder::startSegment() {
     m_previous = *m_recording.segment(m_recording.lastSegment());
     auto next = std::make_shared<Segment>();
     next->checkpoint = checkpointAfter(*m_previous, m_initialTree);
+    if (canDiverge(m_recording.header().settings))
+        next->checkpoint.divergedTrees = divergedTreesAfter(*m_previous, m_initialTree);
     const Checkpoint& checkpoint = next->checkpoint;
     next->summary = {checkpoint.lastSeq + 1, checkpoint.lastSeq, checkpoint.time, checkpoint.time};
     next->checkerStatuses = m_previous->checkerStatuses;
     if (m_previous->symptoms) next->symptoms.emplace();
     next->records.reserve(m_segmentRecords);
     m_bytes = checkpoint.retained.size() * EncodedRecordBytes;
+    for (const auto& [node, replica] : checkpoint.divergedTrees) {
+        for (const TreePtr& tree : replica.trees())
+            m_bytes += encodedSize(*tree);
+    }
     // Import the oldest transactions first, so that newer ones can link to them.
     std::vector<TxnRef> txns;
     for (Record record : checkpoint.retained) {

@@ -100,6 +100,29 @@ void encodeCheckpoint(std::string& bytes, const Checkpoint& checkpoint) {
     });
 }
 
+void encodeTree(Encoder& out, const TreePtr& tree) {
+    out.field(tree != nullptr);
+    if (!tree) return;
+
+    out.field(tree->lastZxid());
+    out.bytes(codec::encodeSnapshot(*tree));
+}
+
+void encodeDivergedTrees(Encoder& out, const DivergedTrees::Replicas& replicas) {
+    out.count(replicas.size());
+    for (const auto& [node, replica] : replicas) {
+        out.field(node);
+        encodeTree(out, replica.current);
+        for (const ReplicaTrees::Snapshots* snapshots : replica.snapshotLists()) {
+            out.count(snapshots->size());
+            for (const auto& [zxid, tree] : *snapshots) {
+                out.field(zxid);
+                encodeTree(out, tree);
+            }
+        }
+    }
+}
+
 std::string encodePayload(const Segment& segment, const std::optional<SegmentPosition>& position) {
     const SegmentPosition from = position.value_or(SegmentPosition());
     std::string bytes;
@@ -135,6 +158,8 @@ std::string encodePayload(const Segment& segment, const std::optional<SegmentPos
     });
     for (const CheckerStatus& status : segment.checkerStatuses)
         out.field(status.isObservable);
+    if (!position && !segment.checkpoint.divergedTrees.empty())
+        encodeDivergedTrees(out, segment.checkpoint.divergedTrees);
     return bytes;
 }
 
@@ -218,6 +243,7 @@ public:
         if (firstSeq + records.size() != summary.lastSeq + 1) m_in.fail("records are missing");
         decodeList(m_in, [&] { readNarration(summary); });
         const std::vector<CheckerStatus> statuses = readStatuses(checkers);
+        if (!isContinuation && !m_in.atEnd()) decodeList(m_in, [this] { readReplicaTrees(); });
         if (!m_in.atEnd()) m_in.fail("unexpected data after the last list", m_in.at());
         if (!m_in.ok()) return m_in.error();
         m_out.summary = summary;
@@ -334,6 +360,22 @@ private:
             [this](const char*, TxnRef& field) { checkDefined(field = {m_in.integer<std::uint32_t>()}); },
         };
         fields(read, m_out.checkpoint.logs[node]);
+    }
+
+    TreePtr readTree() {
+        if (!m_in.boolean()) return nullptr;
+        return m_in.snapshot(Zxid{m_in.integer<std::uint64_t>()});
+    }
+
+    void readReplicaTrees() {
+        ReplicaTrees& replica = m_out.checkpoint.divergedTrees[NodeId::fromByte(m_in.integer<std::uint8_t>())];
+        replica.current = readTree();
+        for (ReplicaTrees::Snapshots* snapshots : replica.snapshotLists()) {
+            decodeList(m_in, [&] {
+                const Zxid zxid{m_in.integer<std::uint64_t>()};
+                snapshots->emplace(zxid, readTree());
+            });
+        }
     }
 
     void readNarration(const SegmentSummary& summary) {

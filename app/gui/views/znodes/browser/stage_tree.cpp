@@ -45,7 +45,7 @@ private:
         if (newest == m_index.nodes().end()) return;
 
         const trace::TxnRef txn = newest->second.lastCommittedTxn;
-        if (m_shownTxn != txn) m_tree->setTrees(m_index.treeAfter(txn), std::nullopt);
+        if (m_shownTxn != txn) m_tree->setTrees(model::committedTreeOf(m_index, newest->second), std::nullopt);
         m_shownTxn = txn;
         if (m_annotations.refresh(newest->first, m_tree->source().tree())) m_tree->repaintRows();
     }

@@ -454,7 +454,7 @@ void ZnodePanel::refreshTrees() {
     const model::NodeState& replica = m_index.node(m_shown);
     const bool isCurrent = wanted && replica.isAlive && !model::hasTentativeChanges(m_index, replica);
     m_shownTxn = isCurrent ? replica.lastAppliedTxn : replica.lastCommittedTxn;
-    const tree::Tree here = isCurrent ? replica.tree : m_index.treeAfter(m_shownTxn);
+    const tree::Tree here = isCurrent ? replica.tree : model::committedTreeOf(m_index, replica);
 
     const NodeId other = m_replicas->comparedReplica();
     const auto there = other ? std::optional(model::effectiveTreeOf(m_index, m_index.node(other))) : std::nullopt;
