@@ -90,6 +90,17 @@ class Export(unittest.TestCase):
             self.assertIn(expected, text)
             self.assertNotIn("Logs", text)
 
+    def test_recipes_view_shows_the_saved_recipe(self):
+        def text_of(view):
+            with open(self.path("run.scenario"), "w", encoding="ascii") as file:
+                file.write(f"at 1s recipe lock /jobs clients=2\nrecipe registry /apps clients=2\nat 4s\nview {view}\n")
+            return self.svg_text(self.export("a.svg"))
+
+        self.assertIn("holds the lock", text_of("tab recipes recipe lock"))
+        self.assertNotIn("holds the lock", text_of("tab recipes recipe lock root=/other"))
+        self.assertNotIn("holds the lock", text_of("tab recipes recipe registry"))
+        self.assertIn("/apps", text_of("tab recipes recipe registry"))
+
     def test_side_by_side_names_first_difference(self):
         text = output_of("pdftotext", self.export("a.pdf", "--beside", "freeze"), "-")
         text = unicodedata.normalize("NFKC", text)  # The font has a ligature for "ff".

@@ -12,9 +12,11 @@ namespace qs::window {
 
 namespace {
 
-std::unique_ptr<QWidget> recipesForSlide(const model::ViewContext& context) {
+std::unique_ptr<QWidget> recipesForSlide(const model::ViewContext& context,
+                                         const std::optional<scenario::SavedRecipe>& saved) {
     const tabs::RecipeHooks noPlayer{.resume = [] {}, .fastForward = [](command::Recipe) {}};
     auto page = std::make_unique<tabs::RecipePage>(context, std::make_shared<tabs::RecipeSelection>(), noPlayer);
+    if (saved) page->showPath(saved->recipe, saved->path);
     page->setFixedSize((views::SlideSize - QSize(0, ui::CaptionBar::Height)) * ui::fontScale());
     views::showOffScreen(*page);
     return page;
@@ -31,12 +33,14 @@ ExportedRun::ExportedRun(const trace::EnsembleSettings& settings, const Theme& t
 void ExportedRun::showScenario(const PlayedView& played) {
     m_run.append(played.run.batch);
     m_run.viewState.setRecipesShown(played.view.tab == "recipes" && tabs::hasRecipes(m_run.index));
+    m_recipe = played.view.recipe;
     m_comparison = showPlayedView(played, m_run, m_live);
 }
 
 int ExportedRun::save(const QString& path, const views::ExportRequest& request, const Cursor& cursor) {
     const model::ViewContext context{m_run, m_sink, m_live};
-    const std::unique_ptr<QWidget> recipes = m_run.viewState.areRecipesShown() ? recipesForSlide(context) : nullptr;
+    const std::unique_ptr<QWidget> recipes =
+        m_run.viewState.areRecipesShown() ? recipesForSlide(context, m_recipe) : nullptr;
     views::Slide slide(context, recipes.get());
     m_run.viewState.setCursor(cursor.recordSeq != 0 ? cursor : views::fixedCursorAt(m_run.index, cursor.time));
     if (recipes) emit m_live.refreshRequested();

@@ -22,6 +22,7 @@ private:
     model::LiveStatus m_live;
     model::ReadOnlySink m_sink;
     std::unique_ptr<model::BranchComparison> m_comparison;
+    std::optional<scenario::SavedRecipe> m_recipe;
 };
 
 views::ExportRequest exportRequestFor(const cli::ExportOptions& options, VirtualTime from, VirtualTime to);

@@ -11,6 +11,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/common/web_site.h"
+#include "app/gui/tabs/explore/recipes/recipe_page.h"
 #include "app/gui/ui/frame/window_frame.h"
 #include "app/gui/ui/widgets/background_task.h"
 #include "app/gui/ui/widgets/builders.h"
@@ -126,6 +127,10 @@ scenario::SavedView RunSaver::currentView() const {
 
     const ui::Tab& tab = m_window.frame().currentTab();
     if (tab.showsEnsemble && tab.name != u"learn") out.tab = m_window.currentPage().toStdString();
+    if (out.tab == "recipes") {
+        const auto* page = m_window.frame().currentView()->findChild<tabs::RecipePage*>();
+        if (page) out.recipe = {.recipe = page->userSelection().recipe, .path = page->userSelection().path};
+    }
     out.showsSequenceDiagram = m_run.viewState.isSequenceDiagramShown();
     out.znode = m_run.viewState.displayedZnode().toStdString();
     return out;
@@ -139,6 +144,7 @@ void RunSaver::restoreView(const scenario::SavedView& view) {
     emit m_live.branches().comparisonRequested(view.besideBranch);
     if (view.rival) emit m_live.branches().rivalRequested(*view.rival);
 
+    if (view.recipe) return emit m_run.viewState.recipeRequested(view.recipe->recipe, view.recipe->path);
     if (view.tab == "recipes") return m_window.openPage(toQString(view.tab));
     for (const ui::Tab& tab : m_window.frame().tabs())
         if (tab.showsEnsemble && tab.name == toQString(view.tab)) return m_window.frame().open(tab.name);

@@ -81,6 +81,7 @@ void SnapshotWindow::restoreView(const PlayedView& played) {
     const QString page = toQString(view.tab);
     const auto isSavedTab = [&page](const ui::Tab& tab) { return tab.showsEnsemble && tab.name == page; };
     if (page == u"recipes" || std::ranges::any_of(m_window->frame().tabs(), isSavedTab)) m_window->openPage(page);
+    if (view.recipe) emit m_run.viewState.recipeRequested(view.recipe->recipe, view.recipe->path);
 
     waitForStableLayout();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();

@@ -194,6 +194,8 @@ std::string formatView(const SavedView& view, const std::vector<BranchHeader>& b
     if (view.time) out += " at " + formatDuration(*view.time);
     if (view.time && view.recordSeq != 0) out += fmt::format(" record {}", view.recordSeq);
     if (!view.tab.empty()) out += " tab " + view.tab;
+    if (view.recipe) out += fmt::format(" recipe {}", view.recipe->recipe);
+    if (view.recipe && !view.recipe->path.empty()) out += option("root", view.recipe->path);
     if (view.showsSequenceDiagram) out += " sequence";
     return out + path(view.znode);
 }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "engine/base/containers.h"
+#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/checker.h"
@@ -395,6 +396,21 @@ private:
         return {};
     }
 
+    static SavedRecipe savedRecipe(LineReader& in) {
+        const std::string expected = "lock, election, registry, config or names";
+        const Token name = in.nextToken(expected);
+        const auto recipe = parseEnum<command::Recipe>(name.text);
+        if (!recipe) in.failExpected(name, expected);
+
+        SavedRecipe out{recipe.value_or(command::Recipe::Lock)};
+        if (!in.nextHasKey("root")) return out;
+
+        const Token root = in.peekToken();
+        out.path = in.readValue("root");
+        if (tree::validatePath(out.path)) in.failExpected(root, "root=/...");
+        return out;
+    }
+
     void view(LineReader& in, const Token& verb) {
         if (m_out.view || !m_blocks.empty()) return in.fail(verb, "`view` must appear only once, without indentation");
         SavedView& out = m_out.view.emplace();
@@ -405,6 +421,7 @@ private:
         if (in.consume("at")) out.time = in.readDuration();
         if (out.time && in.consume("record")) out.recordSeq = in.readNumber("a record number", 1, UINT64_MAX);
         if (in.consume("tab")) out.tab = in.readName();
+        if (out.tab == "recipes" && in.consume("recipe")) out.recipe = savedRecipe(in);
         out.showsSequenceDiagram = in.consume("sequence");
         if (in.nextHasKey("path")) out.znode = in.readValue("path");
     }

@@ -357,6 +357,13 @@ using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
 
 inline constexpr std::size_t MaxBranches = 100;
 
+/// What the Recipes view shows.
+struct SavedRecipe {
+    command::Recipe recipe = command::Recipe::Lock;
+    std::string path = {};  ///< The path that the user has chosen. If it is empty, the view picks one.
+    bool operator==(const SavedRecipe&) const = default;
+};
+
 /// The `view` line of a saved run, which records what was on screen. It does not affect the run.
 struct SavedView {
     std::size_t branch = 0;                        ///< An index into Scenario::branches, or 0 if that is empty.
@@ -367,6 +374,7 @@ struct SavedView {
     bool showsSequenceDiagram = false;
     std::string znode = {};                   ///< The znode on the node cards. May be empty.
     std::optional<RivalProtocol> rival = {};  ///< Shown side by side, instead of a branch.
+    std::optional<SavedRecipe> recipe = {};   ///< Set only if `tab` is "recipes".
     bool operator==(const SavedView&) const = default;
 };
 

@@ -332,6 +332,19 @@ private slots:
                  parsed.error().message().c_str());
     }
 
+    void viewLineKeepsRecipe() {
+        for (const std::string view : {"view tab recipes\n", "view tab recipes recipe config\n",
+                                       "view tab recipes recipe lock \"root=/my jobs\" sequence path=/a\n"}) {
+            const scenario::Scenario parsed = scenario::parse(view, "f").value();
+            QCOMPARE(parsed.view->recipe.has_value(), view.contains("recipe "));
+            QVERIFY(scenario::parse(scenario::format(parsed), "f")->view == parsed.view);
+        }
+
+        for (const char* view : {"view tab recipes recipe queue", "view tab recipes recipe lock root=jobs",
+                                 "view tab recipes recipe", "view tab explore recipe lock"})
+            QVERIFY2(!scenario::parse(view, "f").ok(), view);
+    }
+
     void replayProducesSameTrace() {
         const auto first = static_cast<std::uint64_t>(std::max(qEnvironmentVariableIntValue("QS_RUN_SEED"), 1));
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 300;

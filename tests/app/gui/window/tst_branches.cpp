@@ -230,6 +230,20 @@ private slots:
         QVERIFY(other.node(NodeId{2}).isAlive);
     }
 
+    void savedRunReopensWithSameRecipe() {
+        BranchingWindow app("at 1s recipe lock /jobs clients=2\nat 3s\nview tab recipes\n");
+        QVERIFY(app.child<QAbstractButton>("recipe-lock").isChecked());
+
+        emit app.run().viewState.recipeRequested(command::Recipe::Config, "/settings");
+        app.run().markModified();
+        QFile saved(app.keepRun());
+        QVERIFY(saved.open(QIODevice::ReadOnly));
+
+        app.openSavedRun(saved.readAll().toStdString());
+        QVERIFY(app.child<QAbstractButton>("recipe-config").isChecked());
+        EVENTUALLY_COMPARE(app.child<QComboBox>("recipePaths").currentText(), u"/settings"_s);
+    }
+
     void savingDuringReplayWaitsForNewBranch() {
         BranchingWindow app("at 2s kill 3\nat 3s\n");
         app.seek(1500ms);

@@ -115,7 +115,7 @@ RecipePage::RecipePage(const model::ViewContext& context, std::shared_ptr<Recipe
         updateSidePanel();
     });
 
-    // A saved run does not name the recipe that was on screen, so the page starts with one that the run uses.
+    // Until a recipe is selected, the page shows one that the run uses.
     const auto isUsed = [&index](Recipe recipe) { return index.liveState().recipes().recipeConfig(recipe) != nullptr; };
     if (!m_shown->path.empty() || isUsed(m_shown->recipe)) return;
 
@@ -196,6 +196,10 @@ void RecipePage::showPath(Recipe recipe, const std::string& path) {
     m_selectedPaths[recipe] = path;
     m_recipeButtons.at(recipe).button->click();
     emit m_context.live.refreshRequested();
+}
+
+RecipeSelection RecipePage::userSelection() const {
+    return {.recipe = m_shown->recipe, .path = valueOr(m_selectedPaths, m_shown->recipe)};
 }
 
 void RecipePage::showEnteredPath() {

@@ -38,8 +38,10 @@ public:
                QWidget* parent = nullptr);
     ~RecipePage() override;
 
-    /// Shows `path` as the recipe, whether or not it has been detected there.
+    /// Shows `path` as the recipe, whether or not it has been detected there. For an empty path, the page picks one.
     void showPath(command::Recipe recipe, const std::string& path);
+    /// Returns the arguments with which showPath() restores this page.
+    RecipeSelection userSelection() const;
 
 protected:
     void showEvent(QShowEvent* event) override;
