@@ -335,14 +335,14 @@ private slots:
     void viewLineKeepsRecipe() {
         for (const std::string view : {"view tab recipes\n", "view tab recipes recipe config\n",
                                        "view tab recipes recipe lock \"root=/my jobs\" sequence path=/a\n"}) {
-            const scenario::Scenario parsed = scenario::parse(view, "f").value();
+            const scenario::Scenario parsed = scenario::parse("kill 1\n" + view, "f").value();
             QCOMPARE(parsed.view->recipe.has_value(), view.contains("recipe "));
             QVERIFY(scenario::parse(scenario::format(parsed), "f")->view == parsed.view);
         }
 
         for (const char* view : {"view tab recipes recipe queue", "view tab recipes recipe lock root=jobs",
                                  "view tab recipes recipe", "view tab explore recipe lock"})
-            QVERIFY2(!scenario::parse(view, "f").ok(), view);
+            QVERIFY2(!scenario::parse("kill 1\n" + std::string(view), "f").ok(), view);
     }
 
     void replayProducesSameTrace() {
