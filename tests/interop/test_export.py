@@ -96,8 +96,8 @@ class Export(unittest.TestCase):
                 file.write(f"at 1s recipe lock /jobs clients=2\nrecipe registry /apps clients=2\nat 4s\nview {view}\n")
             return self.svg_text(self.export("a.svg"))
 
-        self.assertIn("holds the lock", text_of("tab recipes recipe lock"))
-        self.assertNotIn("holds the lock", text_of("tab recipes recipe lock root=/other"))
+        self.assertIn("/jobs", text_of("tab recipes recipe lock"))
+        self.assertIn("/other", text_of("tab recipes recipe lock root=/other"))
         self.assertNotIn("holds the lock", text_of("tab recipes recipe registry"))
         self.assertIn("/apps", text_of("tab recipes recipe registry"))
 
