@@ -13103,6 +13103,10 @@ token (czxid) %4</source>
         <source>commits anyway</source>
         <translation>仍在提交</translation>
     </message>
+    <message>
+        <source>No new leader can be elected without a quorum.</source>
+        <translation>没有多数派，就无法选出新的 Leader。</translation>
+    </message>
 </context>
 <context>
     <name>PathBar</name>
@@ -20989,6 +20993,18 @@ token (czxid) %4</source>
     <message>
         <source>Nodes %1 accept writes. Each write needs %2 nodes.</source>
         <translation>节点 %1 可以接受写入，每次写入需要 %2 个节点参与。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 each act as the leader.</source>
+        <translation>节点 %1 都在充当 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 accepts writes.</source>
+        <translation>节点 %1 接受写入。</translation>
+    </message>
+    <message>
+        <source>Nodes %1 accept writes.</source>
+        <translation>节点 %1 接受写入。</translation>
     </message>
 </context>
 <context>

@@ -74,7 +74,7 @@ const std::vector<Sentence>& knownSentences() {
         sentence(uR"(Writes are unavailable(?: with only|:)|No node can reach a quorum)",
                  [](NodeSet, Truth& truth) { return truth.writers().soon.empty(); }),
         sentence(uR"(Writes may stall)", [](NodeSet, Truth& truth) { return !truth.simulator().faults().empty(); }),
-        sentence(uR"(Nodes? (\d[\d,– and]*?) (?:leads|both lead|also believe|still believes))",
+        sentence(uR"(Nodes? (\d[\d,– and]*?) (?:leads|both lead|each act as|also believe|still believes))",
                  [](NodeSet nodes, Truth& truth) {
                      const auto leads = [&](NodeId id) { return truth.simulator().role(id) == trace::Role::Leading; };
                      return std::ranges::all_of(nodes.nodes(), leads);

@@ -89,8 +89,12 @@ SideStatus statusOf(const PartitionSide& side, const ClusterState& state) {
         return canRead ? SideStatus::ReadOnly : SideStatus::CannotAcknowledge;
     }
 
+    const bool hasQuorum = state.membership().isQuorum(side.runningVoters);
+    if (!committingLeaders(state).intersect(side.nodes).empty())
+        return hasQuorum ? SideStatus::HasQuorum : SideStatus::CommitsAlone;
+
     const auto isServing = [&](NodeId node) { return state.node(node).isRunning() && state.node(node).isServing; };
-    if (state.membership().isQuorum(side.runningVoters)) {
+    if (hasQuorum) {
         // A Multi-Paxos node keeps its clients while it looks for a leader.
         const bool hasNoticed = std::ranges::any_of(side.runningVoters.nodes(), [&](NodeId node) {
             const NodeState& voter = state.node(node);
@@ -101,8 +105,6 @@ SideStatus statusOf(const PartitionSide& side, const ClusterState& state) {
     }
 
     const std::vector<NodeId> nodes = side.nodes.nodes();
-    const auto leads = [&](NodeId node) { return isServing(node) && state.node(node).role == trace::Role::Leading; };
-    if (leaderCommitsAlone(state) && std::ranges::any_of(nodes, leads)) return SideStatus::CommitsAlone;
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
 
     const bool servesReads = std::ranges::any_of(
@@ -185,7 +187,9 @@ std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& sta
 
     const NodeSet cutOff = nodesCutOffFromLeader(state);
     ConnectivitySummary out{connectivityTitle(state), {}};
-    if (able.empty()) {
+    if (able.empty() && !committingLeaders(state).empty()) {
+        out.quorumSummary = PartitionText::tr("No new leader can be elected without a quorum.");
+    } else if (able.empty()) {
         out.quorumSummary = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running && !cutOff.empty()) {
         // Reaching a quorum is not enough, because no node relays the leader's messages.

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "app/common/strings/formatting.h"
+#include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/index/caption.h"
 #include "app/model/text/protocol_presenter.h"
@@ -32,6 +33,16 @@ bool isSuperseded(NodeId leader, NodeSet voters, const ClusterState& state) {
     return !state.membership().isQuorum(supporters);
 }
 
+/// Returns the serving nodes that follow this leader and can reach it.
+NodeSet servedBy(NodeId leader, const ClusterState& state) {
+    NodeSet out;
+    for (const auto& [id, node] : state.nodes()) {
+        const bool cut = state.cutLinks().contains({id, leader}) || state.cutLinks().contains({leader, id});
+        if (node.isRunning() && node.isServing && node.leader == leader && !cut) out.insert(id);
+    }
+    return out;
+}
+
 /// Returns whether the fault can keep a write from completing, although the nodes are running and connected.
 bool canStallWrites(const trace::ActiveFault& fault) {
     constexpr VirtualTime MaxHarmlessDelay = VirtualTime::ofMs(100);  // A few of them fit into any usual timeout.
@@ -42,9 +53,8 @@ bool canStallWrites(const trace::ActiveFault& fault) {
     return std::ranges::contains(Blocking, fault.kind) && !isForPresentation(fault);
 }
 
-bool mayStall(const ClusterState& state) {
-    // A node of a store that needs no other node for a write does not wait for any link.
-    const bool writesAlone = state.isLeaderless() && state.storeRules().writeQuorum == 1;
+/// `writesAlone` says that the node in question needs no other node for a write, and thus waits for no link.
+bool mayStall(const ClusterState& state, bool writesAlone = false) {
     return std::ranges::any_of(state.faults().all(), [writesAlone](const trace::ActiveFault& fault) {
         constexpr std::array OnLinks{FaultKind::Delay, FaultKind::Hold, FaultKind::Clog};
         return canStallWrites(fault) && !(writesAlone && std::ranges::contains(OnLinks, fault.kind));
@@ -61,6 +71,11 @@ public:
 
         const NodeId leader = m_state.leader();
         if (!leader) return noLeaderText();
+
+        // If a rule is off, an earlier leader may go on committing beside its successor.
+        const NodeSet committing = committingLeaders(m_state);
+        if (!committing.without(NodeSet::of(leader)).empty()) return severalLeadersText(leader, committing);
+
         if (m_state.node(leader).isFrozen) {
             if (!m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
             return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
@@ -68,8 +83,10 @@ public:
 
         const NodeSet linked = reachableVoters(leader, m_state);
         if (!m_membership.isQuorum(linked)) {
-            if (leaderCommitsAlone(m_state))
+            if (leaderCommitsAlone(m_state)) {
+                if (mayStall(m_state, true)) return stallingLeaderText(leader);
                 return tr("The leader, node %1, has no quorum, but still commits writes.").arg(leader.value);
+            }
             if (linked.size() == 1)
                 return tr("The leader, node %1, has no working link to a voter. Writes cannot commit.")
                     .arg(leader.value);
@@ -77,12 +94,11 @@ public:
                 .arg(toQString(leader), minorityVotersText(linked, m_membership));
         }
 
-        const NodeSet served = servedBy(leader);
         if (isSuperseded(leader, linked, m_state)) return supersededText(leader);
-        if (!m_membership.isQuorum(served) && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
-        if (mayStall(m_state))
-            return tr("Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.")
-                .arg(leader.value);
+        if (committing.empty() && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
+        if (mayStall(m_state)) return stallingLeaderText(leader);
+
+        const NodeSet served = servedBy(leader, m_state);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.allMembers())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
@@ -94,6 +110,25 @@ public:
     }
 
 private:
+    static QString stallText() { return tr("Writes may stall because of a slow or faulty disk, link or node."); }
+
+    static QString stallingLeaderText(NodeId leader) {
+        return tr("Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.")
+            .arg(leader.value);
+    }
+
+    QString severalLeadersText(NodeId newest, NodeSet committing) const {
+        const QString leaders =
+            tr("Nodes %1 each act as the leader.").arg(nodeListPhrase(committing.unite(NodeSet::of(newest))));
+        if (mayStall(m_state)) return joinSentences({leaders, stallText()});
+
+        NodeSet served;
+        for (const NodeId leader : committing.nodes())
+            served = served.unite(servedBy(leader, m_state));
+        const QString writers = served.size() == 1 ? tr("Node %1 accepts writes.") : tr("Nodes %1 accept writes.");
+        return joinSentences({leaders, writers.arg(nodeListPhrase(served))});
+    }
+
     QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
@@ -104,7 +139,7 @@ private:
             if (reachableVoters(node, m_state).size() >= needed) writers.insert(node);
 
         if (writers.empty()) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
-        if (mayStall(m_state)) return tr("Writes may stall because of a slow or faulty disk, link or node.");
+        if (mayStall(m_state, needed == 1)) return stallText();
         if (needed > 1) {
             const QString text = writers.size() == 1 ? tr("Node %1 accepts writes. Each write needs %2 nodes.")
                                                      : tr("Nodes %1 accept writes. Each write needs %2 nodes.");
@@ -156,16 +191,6 @@ private:
             .arg(m_membership.voters.size() / 2 + 1);
     }
 
-    /// Returns the serving nodes that follow this leader and can reach it.
-    NodeSet servedBy(NodeId leader) const {
-        NodeSet out;
-        for (const auto& [id, node] : m_state.nodes()) {
-            const bool cut = m_state.cutLinks().contains({id, leader}) || m_state.cutLinks().contains({leader, id});
-            if (node.isRunning() && node.isServing && node.leader == leader && !cut) out.insert(id);
-        }
-        return out;
-    }
-
     const ClusterState& m_state;
     const Membership& m_membership;
 };
@@ -186,6 +211,15 @@ bool canLeaderCommit(const ClusterState& state) {
 
 bool leaderCommitsAlone(const ClusterState& state) {
     return state.paxos().rules().variant.isOff(Rule::ZabCommitQuorum);
+}
+
+NodeSet committingLeaders(const ClusterState& state) {
+    NodeSet out;
+    for (const auto& [id, node] : state.nodes()) {
+        if (!node.isRunning() || !analysis::isServingLeader(node.role, node.isServing)) continue;
+        if (leaderCommitsAlone(state) || state.membership().isQuorum(servedBy(id, state))) out.insert(id);
+    }
+    return out;
 }
 
 QString unlessSuperseded(const QString& prospect, NodeId leader, const ClusterState& state) {

@@ -16,6 +16,10 @@ bool canLeaderCommit(const ClusterState& state);
 /// Returns whether a serving leader needs no quorum to commit, because that rule is off.
 bool leaderCommitsAlone(const ClusterState& state);
 
+/// Returns the running leaders that serve a quorum over intact links, or that need none. There can be several if a rule
+/// is off.
+NodeSet committingLeaders(const ClusterState& state);
+
 /// Returns `prospect`, which says what `leader` will do once it has enough responses. If too many voters have moved on
 /// to a later epoch, ballot or term to form a quorum with it, returns a sentence that says so instead.
 QString unlessSuperseded(const QString& prospect, NodeId leader, const ClusterState& state);

@@ -3,6 +3,7 @@
 #include <QTest>
 
 #include "app/model/text/caption_text.h"
+#include "app/model/text/partition_sides.h"
 #include "app/model/text/role_text.h"
 #include "app/model/text/write_availability_text.h"
 #include "tests/support/runs.h"
@@ -56,6 +57,38 @@ private slots:
             ensemble.pass(100ms);
             QVERIFY2(explanation().contains(u"can get no quorum"), qPrintable(explanation()));
         }
+    }
+
+    void deposedLeaderThatCommitsAloneAcceptsWrites() {
+        simulator::SimulatorConfig config = test::configWithout(Rule::ZabCommitQuorum);
+        config.syncLimit = 16;
+        FaultyEnsemble ensemble(config);
+
+        // The restarted nodes elect a successor long before node 3 times out.
+        ensemble.executeEach({"cut 3<->all", "kill 1", "kill 2", "restart 1", "restart 2"});
+        QVERIFY(ensemble.passUntil([&] { return ensemble.leader() == NodeId{2}; }));
+        ensemble.pass(100ms);
+        QCOMPARE(ensemble.status(), u"Nodes 2 and 3 each act as the leader. Nodes 1, 2 and 3 accept writes."_s);
+        ensemble.execute("freeze 2");
+        QCOMPARE(ensemble.status(), u"Nodes 2 and 3 each act as the leader. Node 3 accepts writes."_s);
+    }
+
+    void leaderThatCommitsAloneNeedsOnlyItsDisk() {
+        FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
+        ensemble.executeEach({"cut 1->2", "cut 2->3"});
+        QCOMPARE(ensemble.captionAfter("cut 3->1").summary, u"No new leader can be elected without a quorum."_s);
+
+        ensemble.execute("delay all<->all 30s");
+        QVERIFY2(ensemble.status().contains(u"still commits"), qPrintable(ensemble.status()));
+        ensemble.execute("disk 3 hold");
+        QVERIFY2(ensemble.status().contains(u"may stall"), qPrintable(ensemble.status()));
+    }
+
+    void leaderThatCommitsAloneWaitsForNoFollower() {
+        FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
+        ensemble.executeEach({"cut 1<->all", "kill 2", "restart 2"});
+        QCOMPARE(ensemble.status(), u"Node 3 is the leader and accepts writes."_s);
+        QVERIFY(partitionSides(ensemble.index.shownState()).front().status == SideStatus::HasQuorum);
     }
 
     void storeAcceptsWritesOnlyWhereWriteQuorumIsReachable() {
