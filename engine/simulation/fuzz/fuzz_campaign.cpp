@@ -29,14 +29,19 @@ void FuzzTotals::add(const FuzzTotals& other) {
     simulatedTime = simulatedTime + other.simulatedTime;
     for (std::size_t i = 0; i < goalCounts.size(); ++i)
         goalCounts[i] += other.goalCounts[i];
-    if (checkerStatuses.empty()) {
-        checkerStatuses = other.checkerStatuses;
-        return;
-    }
-    for (std::size_t i = 0; i < checkerStatuses.size() && i < other.checkerStatuses.size(); ++i) {
-        checkerStatuses[i].evaluationCount += other.checkerStatuses[i].evaluationCount;
-        checkerStatuses[i].exercisedCount += other.checkerStatuses[i].exercisedCount;
-        checkerStatuses[i].violationCount += other.checkerStatuses[i].violationCount;
+
+    // The checkers of a store depend on its settings, which vary with the seed.
+    auto next = checkerStatuses.begin();
+    for (const trace::CheckerStatus& check : other.checkerStatuses) {
+        auto own = std::ranges::find(checkerStatuses, check.id, &trace::CheckerStatus::id);
+        if (own == checkerStatuses.end()) {
+            own = checkerStatuses.insert(next, check);
+        } else {
+            own->evaluationCount += check.evaluationCount;
+            own->exercisedCount += check.exercisedCount;
+            own->violationCount += check.violationCount;
+        }
+        next = std::next(own);
     }
 }
 

@@ -1,5 +1,7 @@
 // Tests fuzz campaigns: seeds are reproducible and independent, the scenario written for a seed reproduces its run, and
 // reports identify the violations.
+#include <fmt/format.h>
+
 #include <QTest>
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -51,6 +53,23 @@ private slots:
         const FuzzResult second = runFuzzCampaign({.firstSeed = 12, .lastSeed = 12});
         QCOMPARE(both.totals.traceRecordCount, first.totals.traceRecordCount + second.totals.traceRecordCount);
         QCOMPARE(both.totals.committedOperations, first.totals.committedOperations + second.totals.committedOperations);
+    }
+
+    /// The checkers of a store differ from seed to seed.
+    void addsCountsOfTheSameChecker() {
+        FuzzTotals first;
+        first.checkerStatuses = {{.id = "A-06", .name = {}, .description = {}, .exercisedCount = 1},
+                                 {.id = "A-09", .name = {}, .description = {}, .exercisedCount = 2}};
+        FuzzTotals second;
+        second.checkerStatuses = {{.id = "A-06", .name = {}, .description = {}, .exercisedCount = 10},
+                                  {.id = "A-07", .name = {}, .description = {}, .exercisedCount = 20},
+                                  {.id = "A-09", .name = {}, .description = {}, .exercisedCount = 30}};
+        first.add(second);
+
+        std::string counts;
+        for (const trace::CheckerStatus& check : first.checkerStatuses)
+            counts += fmt::format("{}={} ", check.id, check.exercisedCount);
+        QCOMPARE(counts, "A-06=11 A-07=20 A-09=32 ");
     }
 
     /// Each self-check runs once, with the first seed. Only the determinism check needs a trace hash.
