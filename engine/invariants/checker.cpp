@@ -163,6 +163,7 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
 std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol) {
     trace::EnsembleSettings settings{Membership::ofSize(3, 0)};
     settings.protocol = protocol;
+    settings.storeRules.keepsSiblings = true;  // Only then does a store have all of its checkers.
     return CheckerSuite(settings).statuses();
 }
 

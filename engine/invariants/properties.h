@@ -148,7 +148,7 @@ void addStoreVersionCheckers(const trace::EnsembleSettings& settings, std::vecto
 /// a running server responds to each request in bounded time, even if it is partitioned. Added only if
 /// StoreRules::isAlwaysAvailable().
 /// reads and writes involve as many servers as the store's read and write quorums require.
-/// with siblings enabled, a version is retained until a client that has read it overwrites it.
+/// a version is retained until a client that has read it overwrites it. Added only if the store keeps siblings.
 void addStoreResponseCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out);
 
 }  // namespace qs::invariants

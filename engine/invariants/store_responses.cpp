@@ -20,12 +20,12 @@ bool changesZnode(std::int32_t code) {
     return code == opcode::Create || code == opcode::Create2 || code == opcode::SetData || code == opcode::Delete;
 }
 
-class DurableWrites : public Checker {
+class StoredBeforeResponse : public Checker {
 public:
-    DurableWrites()
-        : Checker("A-05", "Durable writes",
-                  "An acknowledged write is on the disk of the server that acknowledged it, and stays there until a "
-                  "later write replaces it.",
+    StoredBeforeResponse()
+        : Checker("A-05", "On disk before the response",
+                  "A server acknowledges a write only once it is on its disk. A write with a later timestamp may still "
+                  "replace it, even a concurrent one.",
                   DurableVersions::eventTypes() |
                       trace::EventTypeSet::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {}
 
@@ -284,15 +284,13 @@ private:
 
 class NoLostUpdates : public Checker {
 public:
-    explicit NoLostUpdates(const trace::EnsembleSettings& settings)
+    NoLostUpdates()
         : Checker("A-10", "No lost updates",
                   "When concurrent writes are kept as siblings, a version is discarded only if a client reads it and "
                   "then overwrites it.",
-                  DurableVersions::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()),
-          m_keepsSiblings(settings.storeRules.keepsSiblings) {}
+                  DurableVersions::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!m_keepsSiblings) return;  // The invariant does not apply in last-writer-wins mode.
         const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept) recordWrite(r, *tables.txn(kept->txn));
         const bool replaces = kept && replacesData(r.node, *kept, tables);
@@ -355,7 +353,6 @@ private:
         return false;
     }
 
-    bool m_keepsSiblings;
     DurableVersions m_versions;
     std::multimap<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;  ///< paths of reads, by xid
     /// The versions that each client last read.
@@ -366,11 +363,12 @@ private:
 }  // namespace
 
 void addStoreResponseCheckers(const trace::EnsembleSettings& settings, std::vector<std::unique_ptr<Checker>>& out) {
-    out.push_back(makeChecker<DurableWrites>());
+    out.push_back(makeChecker<StoredBeforeResponse>());
     out.push_back(makeChecker<LatestLocalRead>());
     if (settings.storeRules.isAlwaysAvailable()) out.push_back(makeChecker<Availability>(settings));
     out.push_back(makeChecker<ReadWriteQuorums>(settings));
-    out.push_back(makeChecker<NoLostUpdates>(settings));
+    // Last-writer-wins loses updates by design.
+    if (settings.storeRules.keepsSiblings) out.push_back(makeChecker<NoLostUpdates>());
 }
 
 }  // namespace qs::invariants

@@ -3566,14 +3566,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <translation>客户端即使切换服务器，也不会看到比之前更旧的状态。</translation>
     </message>
     <message>
-        <source>Durable writes</source>
-        <translation>写入持久性</translation>
-    </message>
-    <message>
-        <source>An acknowledged write is on the disk of the server that acknowledged it, and stays there until a later write replaces it.</source>
-        <translation>服务器确认写入时，数据必已在该服务器上落盘，并一直保留到被后续写入覆盖。</translation>
-    </message>
-    <message>
         <source>Latest local version</source>
         <translation>读到本地最新版本</translation>
     </message>
@@ -3784,6 +3776,14 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>Permanent votes and commits</source>
         <translation>投票与提交不可撤销</translation>
+    </message>
+    <message>
+        <source>On disk before the response</source>
+        <translation>先落盘再响应</translation>
+    </message>
+    <message>
+        <source>A server acknowledges a write only once it is on its disk. A write with a later timestamp may still replace it, even a concurrent one.</source>
+        <translation>服务器只在写入落盘后才确认。时间戳更晚的写入仍可能覆盖它，即使两者是并发写入。</translation>
     </message>
 </context>
 <context>

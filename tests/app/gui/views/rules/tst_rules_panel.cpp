@@ -11,6 +11,7 @@
 #include "app/model/text/caption_text.h"
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/rule_text.h"
+#include "engine/invariants/checker.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "tests/support/runs.h"
 #include "tests/support/widgets.h"
@@ -207,12 +208,35 @@ private slots:
         test::ViewedRun ensemble({.membership = Membership::ofSize(3, 0), .protocol = Protocol::Eventual});
         ShownRules rules(ensemble.context);
         trace::Batch batch;
-        batch.checkerStatuses = {{"A-05", "Durable writes", "A write stays on disk."}};
+        batch.checkerStatuses = {{"A-02", "Eventual consistency", "All servers converge."}};
         ensemble.run.append(batch);
 
         EVENTUALLY_VERIFY(test::child<InvariantRow>(rules.panel).isVisible());
         QVERIFY(!rules.panel.findChild<RuleRow*>());
         QVERIFY(!test::child<QLabel>(rules.panel, "ruleStep").isVisible());
+    }
+
+    void storeThatLosesWritesListsNoCheckAgainstThat() {
+        const auto checksOf = [](const simulator::Simulator& store) {
+            QStringList names;
+            for (const trace::CheckerStatus& check : invariants::CheckerSuite(store.ensembleSettings()).statuses())
+                names << translatedInvariantText(check.name);
+            return names.join(u", ");
+        };
+        simulator::SimulatorConfig config{.protocol = Protocol::Eventual};
+        test::SimulatedRun store(config);
+        store.executeEach({"client amy at 1", "client bob at 3", "client amy: create /x 0", "cut 3<->all",
+                           "client amy: set /x a", "client bob: set /x b", "heal all"},
+                          2s);
+        QVERIFY(captionsOf(store.run).contains(u"An acknowledged write is lost"));
+
+        const QString names = checksOf(store.simulator);
+        QVERIFY2(!names.contains(u"Durable") && !names.contains(u"lost"), qPrintable(names));
+
+        config.eventualSettings.rules.keepsSiblings = true;
+        QVERIFY(checksOf(simulator::Simulator(config)).contains(u"No lost updates"));
+        QVERIFY(
+            std::ranges::contains(invariants::initialStatuses(Protocol::Eventual), "A-10", &trace::CheckerStatus::id));
     }
 
     void namesViolationThatHappenedWhileClosed() {
