@@ -123,7 +123,7 @@ void CaptionBar::updateAppearance() {
 }
 
 bool CaptionBar::showsLink() const {
-    return m_allowsLink && m_link->isEnabled();
+    return m_allowsLink && m_link->isEnabled() && m_caption != CaptionContent();
 }
 
 void CaptionBar::updateText() {
@@ -131,10 +131,18 @@ void CaptionBar::updateText() {
     m_link->setVisible(showsLink());
     if (!showsLink()) return;
 
-    const TextRun last = layOutText().last();
-    const int gap = last.text.isEmpty() ? 0 : scaled(LinkGap);
-    m_link->setFont(last.font);
-    m_link->setGeometry(last.box.width() + gap, last.box.y(), m_link->sizeHint().width(), last.box.height());
+    // The link follows the last word, and starts the second line only if the first one is full.
+    const QList<TextRun> runs = layOutText();
+    const auto leftOfLink = [](const TextRun& run) {
+        return run.text.isEmpty() ? run.box.x() : run.box.x() + run.box.width() + scaled(LinkGap);
+    };
+    const TextRun& firstLine = runs.at(runs.size() - 2);
+    const int linkWidth = QFontMetrics(firstLine.font).horizontalAdvance(m_link->text());
+    const bool endsFirstLine = runs.last().text.isEmpty() && leftOfLink(firstLine) + linkWidth <= textRect().width();
+
+    const TextRun& before = endsFirstLine ? firstLine : runs.last();
+    m_link->setFont(before.font);
+    m_link->setGeometry(leftOfLink(before), before.box.y(), m_link->sizeHint().width(), before.box.height());
 }
 
 void CaptionBar::setCaption(const CaptionContent& caption) {

@@ -172,7 +172,8 @@ void CaptionController::refreshNow() {
     m_goToLiveAction->setEnabled(!m_index.isLive() && !returnsByItself);
     const bool isExplained = subjectToExplain().has_value();
     if (!m_readyCaptionSeq && isEnsembleReady()) m_readyCaptionSeq = liveCaptionSeq();
-    const bool showsEvent = !awaitsFirstAction() && !(m_index.isLive() && m_live.hasClusterStopped());
+    const bool showsEvent =
+        !awaitsFirstAction() && !awaitsNextEvent() && !(m_index.isLive() && m_live.hasClusterStopped());
     m_whyAction->setEnabled(showsEvent && (isExplained || displayedCause() != 0));
     if (!m_whyAction->isEnabled()) {
         m_whyAction->setToolTip(tr("No earlier event caused this one."));

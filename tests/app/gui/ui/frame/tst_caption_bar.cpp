@@ -62,6 +62,21 @@ private slots:
         QVERIFY(!link.isVisible());
     }
 
+    void linkNeverStandsAlone() {
+        QAction why(u"Why?"_s);
+        CaptionBar bar(&why);
+        test::showWindow(bar, {600, CaptionBar::Height});
+        const auto& link = test::child<QAbstractButton>(bar, "sentenceWhy");
+        QVERIFY(!link.isVisible());
+
+        bar.setCaption({u"A title."_s, u"What happened."_s, u"Why."_s});
+        const int secondLine = link.y();
+        bar.setCaption({u"A title."_s, u"What happened."_s, {}});
+        QVERIFY(link.isVisible());
+        QVERIFY(link.y() < secondLine);
+        QVERIFY(link.x() > bar.fontMetrics().horizontalAdvance(u"A title. What happened."_s));
+    }
+
     void captionDoesNotChangeSize() {
         QAction why(u"Why?"_s);
         CaptionBar bar(&why);
