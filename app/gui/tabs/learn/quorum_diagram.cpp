@@ -17,7 +17,6 @@ namespace {
 // The following lengths are in pixels at a font scale of 1.
 constexpr int QuorumRowHeight = 26;
 constexpr int QuorumPadding = 8;
-constexpr int QuorumCountWidth = 52;
 constexpr int QuorumLegendHeight = 16;
 
 }  // namespace
@@ -109,7 +108,14 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
     const int padding = ui::scaled(QuorumPadding);
     const int step = ui::scaled(QuorumRowHeight);
     const QRect inside = rect().adjusted(padding + 4, padding, -padding - 4, -padding);
-    const int left = inside.right() - ui::scaled(QuorumCountWidth) - step * static_cast<int>(m_voters.size());
+    const QFont font = ui::uiFont(ui::FontSize::Table);
+    const auto countOf = [this](const QuorumRow& row) {
+        return tr("%1 of %2").arg(row.nodes.size()).arg(m_voters.size());
+    };
+    int countWidth = 0;
+    for (const QuorumRow& row : m_rows)
+        countWidth = std::max(countWidth, QFontMetrics(font).horizontalAdvance(countOf(row)));
+    const int left = inside.right() - countWidth - padding - step * static_cast<int>(m_voters.size());
 
     // Each voter has a column, which is outlined if the voter belongs to both quorums.
     int x = left;
@@ -130,14 +136,13 @@ void QuorumDiagram::paintEvent(QPaintEvent*) {
     }
 
     // Each row has its label on the left, and its size on the right.
-    p.setFont(ui::uiFont(ui::FontSize::Table));
+    p.setFont(font);
     p.setPen(theme.text);
     for (int row = 0; row < m_rows.size(); ++row) {
         const QRect line(inside.left(), inside.top() + row * step, inside.width(), step);
         p.drawText(line, Qt::AlignVCenter,
                    ui::elideWords(m_rows.at(row).label, p.font(), left - line.left(), Qt::ElideMiddle));
-        p.drawText(line, Qt::AlignVCenter | Qt::AlignRight,
-                   tr("%1 of %2").arg(m_rows.at(row).nodes.size()).arg(m_voters.size()));
+        p.drawText(line, Qt::AlignVCenter | Qt::AlignRight, countOf(m_rows.at(row)));
     }
 
     p.setFont(ui::uiFont(ui::FontSize::Small));
