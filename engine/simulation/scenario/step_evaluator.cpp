@@ -433,6 +433,9 @@ public:
         for (const trace::CheckerStatus& c : m_checks)
             if (!c.isObservable && std::ranges::contains(s.checkIds, c.id))
                 return failed(std::string(c.id) + " is not observable on this cluster");
+        for (const std::string& id : s.checkIds)
+            if (!m_checks.empty() && !std::ranges::contains(m_checks, id, &trace::CheckerStatus::id))
+                return failed(id + " does not apply to an ensemble with these settings");
         return true;
     }
 

@@ -148,6 +148,15 @@ private slots:
     }
 
     /// Otherwise, an expectation about an unknown client would pass vacuously.
+    void verifyFailsForCheckerThatDoesNotApply() {
+        const auto failureWith = [](const std::string& conflicts) {
+            return run(parse("ensemble eventual conflicts=" + conflicts + "\nverify A-10\n", "f").value()).failure;
+        };
+        QVERIFY(!failureWith("siblings"));
+        QCOMPARE(failureWith("newest").value().message(),
+                 "f:2: A-10 does not apply to an ensemble with these settings");
+    }
+
     void failsOnUnknownClient() {
         const ScenarioOutcome outcome = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
         QVERIFY(outcome.failure);
