@@ -4,6 +4,7 @@
 #include <QStandardPaths>
 #include <utility>
 
+#include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/common/strings/translation.h"
 #include "app/common/temporary_directory.h"
@@ -34,6 +35,15 @@ backend::HistoryPagerOptions pagerOptionsOf(const cluster::AnyBackendOptions& ba
 backend::BranchTree branchesOf(const cluster::AnyBackendOptions& backendOptions) {
     const auto* simulator = std::get_if<backend::SimulatorBackendOptions>(&backendOptions);
     return simulator ? simulator->branches : backend::BranchTree();
+}
+
+/// Posts the notice with which a run opens, which may be empty, and says where the previous run is.
+void postOpeningNotice(RunFiles& files, QStringList sentences) {
+    if (files.hasKeptRun()) sentences << MainWindow::tr("Your previous run is under File > Open recent.");
+    files.setHasKeptRun(false);
+
+    sentences.removeAll(QString());
+    if (!sentences.isEmpty()) emit files.noticePosted(joinSentences(sentences));
 }
 
 }  // namespace
@@ -84,7 +94,12 @@ LiveSession::LiveSession(const cluster::AnyBackendOptions& backendOptions, MainW
 
     if (simulator) startSimulator(*simulator);
     if (!m_info.recordingFile.isEmpty()) m_window.runFiles().addRecentFile(m_info.recordingFile);
-    if (!m_info.exposureWarning.isEmpty()) emit m_live.noticePosted(m_info.exposureWarning);
+
+    QStringList notice{m_info.exposureWarning};
+    const bool waitsInGivenState = simulator && simulator->speed.paused && !backend::configOf(*simulator).given.empty();
+    if (waitsInGivenState && !m_info.lesson)
+        notice << MainWindow::tr("The run is paused. Press Space to play it from here.");
+    if (!m_isReplaying) postOpeningNotice(window.runFiles(), notice);
 }
 
 QString LiveSession::firstPage(StartMode startMode, const QString& previousPage) const {
@@ -134,9 +149,6 @@ void LiveSession::startSimulator(const backend::SimulatorBackendOptions& simulat
 
     m_isReplaying = simulator.isReplay;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
-    const bool waitsInGivenState = simulator.speed.paused && !backend::configOf(simulator).given.empty();
-    if (waitsInGivenState && !m_isReplaying && !m_info.lesson)
-        emit m_live.noticePosted(MainWindow::tr("The run is paused. Press Space to play it from here."));
 
     // In Raft's paper, heartbeats are a part of the protocol.
     if (backend::configOf(simulator).variant.isBasic() && !m_info.lesson) m_run.viewState.setPingsShown(true);
@@ -261,7 +273,7 @@ void LiveSession::handleGoalReached(quint64 record) {
             "The run is paused where it was saved. Press Space to continue. From "
             "now on, clients send only the requests that you issue.");
     }
-    emit m_live.noticePosted(notice);
+    postOpeningNotice(m_window.runFiles(), {m_info.exposureWarning, notice});
 
     // Without captions, the moment at which the run opens is what it is meant to show.
     m_awaitsPresentation = !opensInHistory || m_run.index.captions().nextNarrationCursor(0);

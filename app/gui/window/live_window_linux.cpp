@@ -37,26 +37,28 @@ void saveStartupMode(const cluster::AnyBackendOptions& backendOptions) {
     QSettings().setValue(u"window/started"_s, cluster::capabilitiesOf(backendOptions).isInMemory);
 }
 
-constexpr QLatin1StringView ResumeFileKey("window/resumeFile");
-constexpr QLatin1StringView ResumePageKey("window/resumePage");
+constexpr QLatin1StringView ResumeGroup("resume");
 
 /// Saves what the next instance must open to continue with the window's lesson, run or recording.
 void saveResumePoint(MainWindow& window) {
     const LessonState* lesson = window.lesson();
-    QString file = lesson ? lesson->lesson().file : window.runFiles().takeKeptRun();
-    if (file.isEmpty()) file = window.info().recordingFile;
-
     QSettings settings;
-    settings.setValue(ResumeFileKey, file);
-    settings.setValue(ResumePageKey, lesson ? static_cast<int>(lesson->position().pageNumber) : 1);
+    settings.beginGroup(ResumeGroup);
+    settings.setValue(u"file"_s, lesson ? lesson->lesson().file : window.runFiles().shownFile());
+    if (!lesson) return;
+
+    settings.setValue(u"page"_s, static_cast<int>(lesson->position().pageNumber));
+    settings.setValue(u"hasKeptRun"_s, window.runFiles().hasKeptRun());
 }
 
 void openResumePoint(RunFiles& files) {
     QSettings settings;
-    const QString file = settings.value(ResumeFileKey).toString();
-    const std::size_t page = std::max(1U, settings.value(ResumePageKey).toUInt());
-    settings.remove(ResumeFileKey);
-    settings.remove(ResumePageKey);
+    settings.beginGroup(ResumeGroup);
+    const QString file = settings.value(u"file"_s).toString();
+    const std::size_t page = std::max(1U, settings.value(u"page"_s).toUInt());
+    files.setHasKeptRun(settings.value(u"hasKeptRun"_s).toBool());
+    settings.remove(QString());
+
     if (!file.isEmpty()) files.openScenarioFile(file, /*replay=*/false, page);
 }
 

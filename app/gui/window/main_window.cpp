@@ -113,9 +113,6 @@ void MainWindow::showRun(const WindowInfo& info, const model::ViewContext& conte
     m_views->addMenus();
     if (!m_ensembleControls->isAncestorOf(focusWidget())) m_frame->currentView()->setFocus();
     emit runShown();
-
-    if (!m_files->takeKeptRun().isEmpty())
-        emit m_files->noticePosted(tr("Your previous run is under File > Open recent."));
 }
 
 void MainWindow::closeRun() {

@@ -174,6 +174,7 @@ void RunFiles::setInitialOptions(const tabs::EnsembleOptions& ensemble) {
 // --- Files ---------------------------------------------------------------------------------------------------------
 
 void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
+    m_shown.file = file;
     if (QFileInfo(file).path() == builtInScenarioDirectory()) return;  // The Learn tab lists these already.
 
     const bool isKept = QFileInfo(file).absolutePath() == keptRunsFolder();
@@ -366,7 +367,7 @@ void RunFiles::keepRun(const QString& text) {
     m_shown.run->markSaved();
     addRecentFile(file, /*replay=*/true, m_shown.run->index.liveState().now().ms() / 1000);
     m_recentFiles.pruneKeptRuns();
-    m_keptRun = file;
+    m_hasKeptRun = true;
     onKept();
 }
 

@@ -72,8 +72,11 @@ public:
     void save(const QString& steps);
     /// Saves scenario text to the folder of recent runs.
     void keepRun(const QString& text);
-    /// Returns the file of the run that keepRun() has saved last, and forgets it. It is empty if there is none.
-    QString takeKeptRun() { return std::exchange(m_keptRun, {}); }
+    /// Set by keepRun(), until the next run has said so.
+    void setHasKeptRun(bool on) { m_hasKeptRun = on; }
+    bool hasKeptRun() const { return m_hasKeptRun; }
+    /// Returns the file from which the run was opened, or to which it was saved last. It is empty if there is none.
+    const QString& shownFile() const { return m_shown.file; }
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
     void addRecentFile(const QString& file, bool replay = false, qint64 seconds = 0);
@@ -135,6 +138,7 @@ private:
         QList<ReplicaEndpoint> endpoints = {};
         std::function<void()> afterKeeping = {};  ///< Set while confirmEndRun() waits for the scenario text.
         std::function<QString()> unsavedEdits = {};
+        QString file = {};
         bool savingDisabled = false;
         bool isLesson = false;
     };
@@ -157,7 +161,7 @@ private:
     std::optional<quint16> m_port;
     QPointer<tabs::NewEnsembleDialog> m_dialog;
     ShownRun m_shown;
-    QString m_keptRun;
+    bool m_hasKeptRun = false;
     QPointer<ui::BackgroundTask> m_loader;  ///< Set while a large file is loading.
     QPointer<QAction> m_save;
     Confirmation m_confirmLoseRun{m_window, QStringLiteral("loseRun")};

@@ -371,6 +371,14 @@ private slots:
         };
         QVERIFY(student.isReplacedBy(openOther));
         QVERIFY(student.window().runViews().captionController().notice().contains(u"Open recent"));
+
+        // A saved run opens with a notice of its own.
+        student.submit("kill 1");
+        EVENTUALLY_VERIFY(student.lesson().canUndoMove());
+        RunFiles& files = student.window().runFiles();
+        QVERIFY(student.isReplacedBy([&] { files.openRecentFile(files.recentFiles().first()); }));
+        EVENTUALLY_VERIFY(student.window().runViews().captionController().notice().contains(u"Open recent"));
+        QVERIFY(student.window().runViews().captionController().notice().contains(u"paused"));
     }
 
     /// A branch without moves is not worth keeping.
