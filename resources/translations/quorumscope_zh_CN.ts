@@ -21006,6 +21006,14 @@ token (czxid) %4</source>
         <source>Nodes %1 accept writes.</source>
         <translation>节点 %1 接受写入。</translation>
     </message>
+    <message>
+        <source>Node %1 is the leader.</source>
+        <translation>节点 %1 是 Leader。</translation>
+    </message>
+    <message>
+        <source>Writes may fail, because an invariant has been violated.</source>
+        <translation>由于违反了不变式，写入可能失败。</translation>
+    </message>
 </context>
 <context>
     <name>SubtreeActions</name>

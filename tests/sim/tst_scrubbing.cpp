@@ -21,7 +21,7 @@ class TestScrubbing : public QObject {
     Q_OBJECT
 
     static QString seen(const TraceIndex& index) {
-        return test::summaryOf(index.shownState()) + writeAvailabilityText(index.shownState());
+        return test::summaryOf(index.shownState()) + writeAvailabilityText(index);
     }
 
 private slots:

@@ -42,7 +42,7 @@ public:
 
     bool hasOrderedLinks() const override { return true; }
     TxnNotation txnNotation() const override { return TxnNotation::Version; }
-    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
+    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index); }
     QString termLabel(NodeId, std::uint32_t) const override { return tr("leaderless"); }
     SequencePhases sequencePhases() const override {
         return {SequencePhase::None, SequencePhase::None, SequencePhase::None};

@@ -70,7 +70,7 @@ public:
     std::optional<CaptionText> captionOf(const Caption& caption, const TraceIndex& index) const override {
         return slotCaptionText(caption, index);
     }
-    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index.shownState()); }
+    QString statusText(const TraceIndex& index) const override { return writeAvailabilityText(index); }
     QString termLabel(NodeId leader, std::uint32_t term) const override {
         if (!leader) return tr("no leader");
         return tr("node %1 leads, ballot %2").arg(toQString(leader), toQString(Ballot::of(term, leader)));

@@ -86,7 +86,7 @@ public:
 
         const ClusterState& state = index.shownState();
         if (!isBasicRaft(index) || !canLeaderCommit(state) || state.nodes().size() == 1)
-            return writeAvailabilityText(state);
+            return writeAvailabilityText(index);
         return tr("Node %1 is the leader. Its followers redirect clients to it.").arg(state.leader().value);
     }
 

@@ -8,6 +8,7 @@
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
 #include "app/model/index/caption.h"
+#include "app/model/index/trace_index.h"
 #include "app/model/text/protocol_presenter.h"
 
 namespace qs::model {
@@ -64,7 +65,8 @@ bool mayStall(const ClusterState& state, bool writesAlone = false) {
 class StatusFormatter {
     Q_DECLARE_TR_FUNCTIONS(StatusSentence)
 public:
-    explicit StatusFormatter(const ClusterState& state) : m_state(state), m_membership(state.membership()) {}
+    StatusFormatter(const ClusterState& state, bool hasViolation)
+        : m_state(state), m_membership(state.membership()), m_hasViolation(hasViolation) {}
 
     QString text() const {
         if (m_state.isLeaderless()) return leaderlessStoreText();
@@ -97,6 +99,7 @@ public:
         if (isSuperseded(leader, linked, m_state)) return supersededText(leader);
         if (committing.empty() && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);
         if (mayStall(m_state)) return stallingLeaderText(leader);
+        if (m_hasViolation) return joinSentences({tr("Node %1 is the leader.").arg(leader.value), violationText()});
 
         const NodeSet served = servedBy(leader, m_state);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
@@ -112,6 +115,9 @@ public:
 private:
     static QString stallText() { return tr("Writes may stall because of a slow or faulty disk, link or node."); }
 
+    /// A node whose history has diverged can reject a write that the leader has committed.
+    static QString violationText() { return tr("Writes may fail, because an invariant has been violated."); }
+
     static QString stallingLeaderText(NodeId leader) {
         return tr("Node %1 is the leader. Writes may stall because of a slow or faulty disk, link or node.")
             .arg(leader.value);
@@ -121,6 +127,7 @@ private:
         const QString leaders =
             tr("Nodes %1 each act as the leader.").arg(nodeListPhrase(committing.unite(NodeSet::of(newest))));
         if (mayStall(m_state)) return joinSentences({leaders, stallText()});
+        if (m_hasViolation) return joinSentences({leaders, violationText()});
 
         NodeSet served;
         for (const NodeId leader : committing.nodes())
@@ -193,12 +200,15 @@ private:
 
     const ClusterState& m_state;
     const Membership& m_membership;
+    const bool m_hasViolation;
 };
 
 }  // namespace
 
-QString writeAvailabilityText(const ClusterState& state) {
-    return StatusFormatter(state).text();
+QString writeAvailabilityText(const TraceIndex& index) {
+    const ClusterState& state = index.shownState();
+    const auto hasOccurred = [&state](const trace::Violation& each) { return each.recordSeq <= state.seq(); };
+    return StatusFormatter(state, std::ranges::any_of(index.violations(), hasOccurred)).text();
 }
 
 bool canLeaderCommit(const ClusterState& state) {

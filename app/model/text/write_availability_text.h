@@ -7,8 +7,10 @@
 
 namespace qs::model {
 
-/// Returns one sentence that names the leader and the nodes that accept writes.
-QString writeAvailabilityText(const ClusterState& state);
+class TraceIndex;
+
+/// Names the leader and the nodes that accept writes at the shown moment.
+QString writeAvailabilityText(const TraceIndex& index);
 
 /// Returns whether the serving leader can reach a quorum that will follow it, and no other fault can stall it.
 bool canLeaderCommit(const ClusterState& state);

@@ -89,7 +89,7 @@ public:
     bool hasOrderedLinks() const override { return true; }
     TxnNotation txnNotation() const override { return TxnNotation::Zxid; }
     QString statusText(const TraceIndex& index) const override {
-        return index.settings().coverage.isFromLogs() ? QString() : writeAvailabilityText(index.shownState());
+        return index.settings().coverage.isFromLogs() ? QString() : writeAvailabilityText(index);
     }
     QString termLabel(NodeId leader, std::uint32_t term) const override {
         return leader ? tr("node %1 leads, epoch %2").arg(leader.value).arg(term) : tr("no leader");

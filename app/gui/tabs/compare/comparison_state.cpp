@@ -310,7 +310,7 @@ SystemState systemStateOf(const compare::ComparedSystem& system, const model::Tr
     out.registerKey = key;
     out.scene = staticSceneOf(index, key);
     out.connectivity = model::connectivitySummaryOf(index.shownState());
-    out.statusText = model::writeAvailabilityText(index.shownState());
+    out.statusText = model::writeAvailabilityText(index);
 
     std::vector<NodeSet> sides;
     sides.reserve(out.scene.sides.size());

@@ -189,7 +189,7 @@ private slots:
 
     void statusDescribesWriteAvailability() {
         test::HandwrittenRun trace;
-        QCOMPARE(writeAvailabilityText(trace.index.shownState()),
+        QCOMPARE(writeAvailabilityText(trace.index),
                  QStringLiteral("Writes are unavailable with only 0 of 3 nodes (quorum is 2)."));
 
         for (int node = 1; node <= 3; ++node) {
@@ -197,19 +197,18 @@ private slots:
             trace.add(node, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
         }
         trace.flush();
-        QCOMPARE(writeAvailabilityText(trace.index.shownState()),
-                 QStringLiteral("Writes are unavailable during leader election."));
+        QCOMPARE(writeAvailabilityText(trace.index), QStringLiteral("Writes are unavailable during leader election."));
 
         trace.add(3, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         trace.add(3, trace::ServingStarted{Epoch{1}, {}, {}});
         trace.flush();
-        QCOMPARE(writeAvailabilityText(trace.index.shownState()),
+        QCOMPARE(writeAvailabilityText(trace.index),
                  QStringLiteral("Node 3 is elected and is synchronizing its followers."));
 
         trace.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         trace.add(1, trace::ServingStarted{Epoch{1}, {}, {}});
         trace.flush();
-        QCOMPARE(writeAvailabilityText(trace.index.shownState()),
+        QCOMPARE(writeAvailabilityText(trace.index),
                  QStringLiteral("Node 3 is the leader. Nodes 1 and 3 accept writes."));
     }
 

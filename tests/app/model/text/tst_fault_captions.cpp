@@ -25,7 +25,7 @@ struct FaultyEnsemble : test::SimulatedRun {
         return captionText(index.captions().captions().back(), index, {});
     }
     QString titleAfter(const char* command) { return captionAfter(command).title; }
-    QString status() const { return writeAvailabilityText(index.shownState()); }
+    QString status() const { return writeAvailabilityText(index); }
 };
 
 simulator::SimulatorConfig storeWith(const StoreRules& rules) {
@@ -71,6 +71,16 @@ private slots:
         QCOMPARE(ensemble.status(), u"Nodes 2 and 3 each act as the leader. Nodes 1, 2 and 3 accept writes."_s);
         ensemble.execute("freeze 2");
         QCOMPARE(ensemble.status(), u"Nodes 2 and 3 each act as the leader. Node 3 accepts writes."_s);
+    }
+
+    void promisesNoWritesAfterViolation() {
+        FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
+        ensemble.executeEach({"cut 3<->all", "client ada at 3", "client ada: create /a 1"});
+        QVERIFY(ensemble.passUntil([&] { return !ensemble.index.violations().empty(); }));
+        ensemble.execute("heal all");
+        ensemble.pass(30s);
+        QVERIFY2(ensemble.status().endsWith(u"is the leader. Writes may fail, because an invariant has been violated."),
+                 qPrintable(ensemble.status()));
     }
 
     void leaderThatCommitsAloneNeedsOnlyItsDisk() {
