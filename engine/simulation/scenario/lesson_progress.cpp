@@ -106,8 +106,10 @@ bool LessonProgress::advancesTask(const command::Command& command, const simulat
     const std::vector<command::Command> before = remainingCommands(simulator);
     if (std::ranges::contains(before, command)) return true;
 
+    // A resolved `restart all` names the running nodes too, which the simulator would refuse.
     simulator::Simulator after = simulator;
-    if (!after.execute(command, trace::CommandSource::User)) return false;
+    for (const command::Command& part : TaskTracker().remainingCommands({command}, simulator))
+        if (!after.execute(part, trace::CommandSource::User)) return false;
 
     // One link of a partition counts, although the task's command remains.
     if (const auto isWithin = staysWithinTask(command, simulator, after, m_task)) return *isWithin;
