@@ -52,7 +52,9 @@ bool LessonState::holdsClock() const {
 }
 
 void LessonState::selectChoice(int choice) {
-    if (m_position.stage != Stage::Question && m_position.stage != Stage::Task) return;
+    // A student who has done the task first can still answer while its outcome is being played.
+    const bool isLate = m_position.stage == Stage::Playing && page() && m_guess < 0;
+    if (m_position.stage != Stage::Question && m_position.stage != Stage::Task && !isLate) return;
     if (page()->isExercise() || isLeft()) return;
 
     m_guess = choice;

@@ -350,7 +350,8 @@ void LessonPanel::loadPage() {
 
 void LessonPanel::refreshChoices() {
     const Stage stage = m_lesson.position().stage;
-    const bool acceptsAnswer = (stage == Stage::Question || stage == Stage::Task) && !m_lesson.isLeft();
+    const bool isLate = stage == Stage::Playing && m_lesson.selectedChoiceIndex() < 0;
+    const bool acceptsAnswer = (stage == Stage::Question || stage == Stage::Task || isLate) && !m_lesson.isLeft();
     const bool isGraded = stage == Stage::Explanation;
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);

@@ -135,6 +135,14 @@ private slots:
         QCOMPARE(nextCaption.count(), 1);
     }
 
+    void skippedQuestionTakesOneAnswerUntilItsExplanation() {
+        ShownLesson lesson;
+        lesson.state.setPosition({1, Stage::Playing});
+        lesson.click("lessonChoice2");
+        QCOMPARE(lesson.state.selectedChoiceIndex(), 1);
+        QVERIFY(!lesson.button("lessonChoice1").isEnabled());
+    }
+
     void pageWithoutTaskWaitsForNext() {
         ShownLesson lesson;
         lesson.state.setPosition({2, Stage::Question});
