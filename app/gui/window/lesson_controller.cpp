@@ -97,10 +97,15 @@ void LessonController::setWindow(MainWindow& window) {
     m_bar = bar;
     window.frame().addFooter(bar);
 
-    connect(bar, &tabs::WhatIfBox::lessonRequested, this, [this] {
+    const auto showLesson = [this] {
         m_window->frame().open(u"learn"_s);
         if (auto* view = qobject_cast<tabs::LessonView*>(m_window->frame().currentView())) view->showLesson();
+    };
+    connect(bar, &tabs::WhatIfBox::lessonRequested, this, showLesson);
+    connect(&m_live, &model::LiveStatus::nextCaptionRequested, this, [this, showLesson] {
+        if (m_lesson.holdsClock()) showLesson();
     });
+
     connect(&window.frame(), &ui::WindowFrame::tabOpened, this, &LessonController::updateWindow);
     connect(&window.playbackController(), &views::PlaybackController::lessonReleaseRequested, this, [this] {
         m_leavesWithoutMove = true;

@@ -21,6 +21,7 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/file_dialog.h"
 #include "app/gui/window/branch_dialog.h"
+#include "app/gui/window/run_link.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/platform.h"
 #include "engine/simulation/scenario/saved_by.h"
@@ -382,6 +383,7 @@ void RunFiles::confirmDiscardEdits(std::function<void()> onConfirmed) {
 QString RunFiles::defaultFileName() const {
     QString ensemble = toQString(m_shown.run->index.traits().keyword);
     if (!hasRoles()) ensemble += u"-%1-nodes"_s.arg(m_shown.run->index.nodes().size());
+    if (const QString builtIn = builtInNameOf(m_shown.file); !builtIn.isEmpty()) ensemble = builtIn;
     return u"%1-%2"_s.arg(ensemble, QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm"_s));
 }
 

@@ -128,7 +128,10 @@ void RunViews::connectFiles() {
         m_files.setLessonInProgress(true);
         connect(lesson, &LessonState::changed, this, [this, lesson] {
             const bool isFinished = lesson->position().stage == LessonPosition::Stage::Finished;
-            m_files.setLessonInProgress(!isFinished && !lesson->hasEverBeenLeft());
+            const bool hasOwnMoves =
+                lesson->hasAttempt() && countMoves(lesson->position().moves) > 0 && !lesson->attempt().usesSolution;
+            m_files.setLessonInProgress(!isFinished && !lesson->hasEverBeenLeft() && !hasOwnMoves);
+            if (hasOwnMoves) m_run.markModified();
         });
         connect(lesson, &LessonState::changed, this, &RunViews::updateRuleBanners);
     }

@@ -290,6 +290,8 @@ void PlaybackController::hurry() {
 void PlaybackController::runToNextCaption() {
     if (!canControlTime()) return;
     leaveHistory();
+    if (m_isHeldByLesson) return;  // No caption would follow, so the pause would hit the user's next move.
+
     SpeedSettings wanted = speedSetting();
     if (!wanted.paused && wanted.pausesAtCaptions) hurry();
     m_pauseOnce = m_pauseOnce || !wanted.pausesAtCaptions;

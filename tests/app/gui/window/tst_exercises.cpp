@@ -348,6 +348,30 @@ private slots:
         QCOMPARE(positionOfQuestion(), before);
     }
 
+    void forwardOnExploreShowsWaitingLesson() {
+        Student student;
+        QVERIFY(student.opens(u"leader_crashes"_s, 3));
+        student.openTab("explore");
+        student.window().runViews().captionController().forwardAction()->trigger();
+        QCOMPARE(student.tab(), u"learn"_s);
+
+        student.submit("kill 2");
+        QVERIFY(student.hasLeftLesson() && student.seesTimePass());
+        QVERIFY(!student.live().speedSetting().pausesAtCaptions && !student.live().speedSetting().paused);
+    }
+
+    void movesOfAnExerciseAreKeptUnderItsName() {
+        Student student;
+        QVERIFY(student.opens(u"exercise_zab_commit_quorum"_s, 1));
+        QVERIFY(student.reaches(Attempt::Open) && student.move("kill 1"));
+
+        RunFiles& files = student.window().runFiles();
+        QVERIFY(student.isReplacedBy([&] { files.startSimulator({}); }));
+        const QString kept = files.recentFiles().value(0).path;
+        QVERIFY2(QFileInfo(kept).fileName().startsWith(u"exercise_zab_commit_quorum-"), qPrintable(kept));
+        QVERIFY(scenario::format(backend::readScenario(kept).value()).contains("kill 1"));
+    }
+
     void listHasNoBarsOfTheLesson() {
         Student student;
         QVERIFY(student.opens(u"leader_crashes"_s, 1));
