@@ -43,7 +43,8 @@ QString ProposalController::labelFor(NodeId node, const std::string& value) cons
 }
 
 void ProposalController::proposeNextValue() {
-    if (disabledReason().isEmpty()) m_context.sink.submit(nextCommand());
+    if (const QString reason = disabledReason(); !reason.isEmpty()) return emit m_context.live.noticePosted(reason);
+    m_context.sink.submit(nextCommand());
 }
 
 void ProposalController::fillMenu(QMenu& menu, NodeId node) {

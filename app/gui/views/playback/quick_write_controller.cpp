@@ -20,6 +20,20 @@ namespace qs::views {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns the writes of the znode that are in the trace and have no outcome yet. A branch inherits them.
+std::vector<analysis::RequestOutcome> unansweredWrites(const model::Run& run, const std::string& path) {
+    std::vector<analysis::RequestOutcome> out = run.clients.requests.unansweredRequests();
+    std::erase_if(out, [&path](const analysis::RequestOutcome& each) {
+        const command::ClientVerb verb = each.request.verb;
+        return each.request.path != path || (verb != command::ClientVerb::Create && verb != command::ClientVerb::Set);
+    });
+    return out;
+}
+
+}  // namespace
+
 std::string nextAlphabeticValue(const std::string& value) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
     constexpr std::size_t MaxLength = 4;
@@ -68,7 +82,7 @@ void QuickWriteController::handleResponse(const analysis::RequestOutcome& respon
     constexpr int MaxAttempts = 3;  // A program might keep creating and deleting the znode.
     const auto pending = std::ranges::find_if(m_pendingWrites, [&response](const PendingWrite& each) {
         return each.request.client == response.client && each.request.verb == response.request.verb &&
-               each.request.path == response.request.path;
+               each.request.path == response.request.path && each.request.data == response.request.data;
     });
     if (pending == m_pendingWrites.end()) return;
 
@@ -121,6 +135,8 @@ std::string QuickWriteController::nextValue() const {
     std::vector<std::string> values{m_lastValue};
     for (const auto& [id, node] : targetState().nodes())
         values.append_range(valuesAt(id, DefaultPath));
+    for (const analysis::RequestOutcome& each : unansweredWrites(m_context.run, DefaultPath))
+        values.push_back(each.request.data);
 
     const auto rank = [](const std::string& value) {
         return nextAlphabeticValue(value) == "a" ? std::pair(0UZ, std::string()) : std::pair(value.size(), value);
@@ -191,7 +207,9 @@ void QuickWriteController::write(const WriteRequest& params) {
     const bool followsOwnWrite = std::ranges::any_of(m_pendingWrites, [&](const PendingWrite& each) {
         return each.request.client == client && each.request.path == params.path;
     });
-    const bool exists = followsOwnWrite || !valuesAt(node, params.path).empty();
+    const bool followsTracedWrite =
+        std::ranges::contains(unansweredWrites(m_context.run, params.path), client, &analysis::RequestOutcome::client);
+    const bool exists = followsOwnWrite || followsTracedWrite || !valuesAt(node, params.path).empty();
     command::ClientRequest request =
         exists ? model::setRequest(params.path, params.data, -1)
                : model::createRequest(params.path, params.data, model::CreateMode::Persistent);

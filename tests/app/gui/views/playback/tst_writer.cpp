@@ -122,6 +122,16 @@ private slots:
         QCOMPARE(helloOnEachNode(ensemble), u"c c c"_s);
     }
 
+    /// The writer has not sent the first write, as in a branch that starts while it is in flight.
+    void followsWriteThatIsOnlyInTheTrace() {
+        test::RunWithWriter ensemble;
+        ensemble.executeEach({"client you at 1", "client you: create /hello a"});
+        ensemble.writer.writeNextValue();
+        ensemble.pass(1s);
+        ensemble.pass(1s);
+        QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
+    }
+
     void createsDeletedZnodeAgain() {
         test::RunWithWriter ensemble;
         ensemble.writer.writeNextValue();
