@@ -45,10 +45,13 @@ NodeSet servedBy(NodeId leader, const ClusterState& state) {
 }
 
 /// Returns whether the fault can keep a write from completing, although the nodes are running and connected.
-bool canStallWrites(const trace::ActiveFault& fault) {
+bool canStallWrites(const trace::ActiveFault& fault, const ClusterState& state) {
     constexpr VirtualTime MaxHarmlessDelay = VirtualTime::ofMs(100);  // A few of them fit into any usual timeout.
     using enum FaultKind;
-    if (fault.kind == Delay || fault.kind == Slow || fault.kind == DiskSlow) return fault.asTime() > MaxHarmlessDelay;
+    if (fault.kind == Delay || fault.kind == DiskSlow) return fault.asTime() > MaxHarmlessDelay;
+
+    // A slow node needs that time for the message of each peer, so its queue can grow without a limit.
+    if (fault.kind == Slow) return fault.asTime().us * std::ssize(state.nodes()) > MaxHarmlessDelay.us;
 
     constexpr std::array Blocking{Hold, Clog, DiskHeld, DiskFull, DiskFailing, DiskNoFiles};
     return std::ranges::contains(Blocking, fault.kind) && !isForPresentation(fault);
@@ -56,9 +59,9 @@ bool canStallWrites(const trace::ActiveFault& fault) {
 
 /// `writesAlone` says that the node in question needs no other node for a write, and thus waits for no link.
 bool mayStall(const ClusterState& state, bool writesAlone = false) {
-    return std::ranges::any_of(state.faults().all(), [writesAlone](const trace::ActiveFault& fault) {
+    return std::ranges::any_of(state.faults().all(), [&](const trace::ActiveFault& fault) {
         constexpr std::array OnLinks{FaultKind::Delay, FaultKind::Hold, FaultKind::Clog};
-        return canStallWrites(fault) && !(writesAlone && std::ranges::contains(OnLinks, fault.kind));
+        return canStallWrites(fault, state) && !(writesAlone && std::ranges::contains(OnLinks, fault.kind));
     });
 }
 

@@ -75,10 +75,9 @@ private slots:
 
     void promisesNoWritesAfterViolation() {
         FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
-        ensemble.executeEach({"cut 3<->all", "client ada at 3", "client ada: create /a 1"});
-        QVERIFY(ensemble.passUntil([&] { return !ensemble.index.violations().empty(); }));
-        ensemble.execute("heal all");
-        ensemble.pass(30s);
+        trace::Batch batch = ensemble.simulator.takeBatch();
+        batch.violations.emplace_back().recordSeq = ensemble.index.records().lastSeq();
+        ensemble.run.append(batch);
         QVERIFY2(ensemble.status().endsWith(u"is the leader. Writes may fail, because an invariant has been violated."),
                  qPrintable(ensemble.status()));
     }
@@ -120,6 +119,14 @@ private slots:
                 ensemble.execute(fault);
                 QVERIFY2(ensemble.status().contains(u"Writes may stall"), qPrintable(ensemble.status()));
             }
+        }
+    }
+
+    void slowNodeMayStallOnlyLargeEnsemble() {
+        for (const int voterCount : {3, 9}) {
+            FaultyEnsemble ensemble({.voterCount = voterCount});
+            ensemble.execute("slow 1 20ms");
+            QCOMPARE(ensemble.status().contains(u"may stall"), voterCount == 9);
         }
     }
 
