@@ -256,7 +256,8 @@ private slots:
                 bar->window()->showNormal();  // The offscreen platform's screen is smaller than a projector's.
                 bar->window()->resize(1280, 720);
                 EVENTUALLY_COMPARE(bar->height() > height, isPresenting);
-                EVENTUALLY_COMPARE(bar->geometry().bottom(), trainer.frame().rect().bottom());
+                EVENTUALLY_COMPARE(bar->mapTo(&trainer.frame(), bar->rect().bottomLeft()).y(),
+                                   trainer.frame().rect().bottom());
                 EVENTUALLY_COMPARE(test::clippedTexts(*bar).join(u'\n'), QString());
             }
         }
