@@ -1,5 +1,6 @@
 #include "app/gui/views/playback/fault_trigger.h"
 
+#include <algorithm>
 #include <tuple>
 #include <utility>
 
@@ -9,6 +10,20 @@
 namespace qs::views {
 
 using command::NodeSelector;
+
+namespace {
+
+/// Returns whether the command isolates a node that has no intact link anymore.
+bool isolatesAgain(const command::Command& command, const model::ClusterState& state) {
+    if (!command::injects(command, FaultKind::Cut)) return false;
+
+    const NodeId node = std::get<command::SetFault>(command).from.set.front().node;
+    return std::ranges::all_of(state.membership().allMembers().nodes(), [&](NodeId other) {
+        return other == node || (state.cutLinks().contains({node, other}) && state.cutLinks().contains({other, node}));
+    });
+}
+
+}  // namespace
 
 FaultTrigger::FaultTrigger(PlaybackController& playback, model::CommandSink& sink, const model::TraceIndex& index,
                            model::LiveStatus& live, QObject* parent)
@@ -142,6 +157,7 @@ void FaultTrigger::checkGoal() {
         if (!m_goal.isMetBy(records.at(++m_lastCheckedSeq))) continue;
         m_resumeAfterGoal = std::exchange(m_isRunningToGoal, false);
         m_live.setArmedTriggerText({});
+        std::erase_if(m_commands, [this](const auto& each) { return isolatesAgain(each, m_index.liveState()); });
         return m_sink.submitAll(std::exchange(m_commands, {}));
     }
 }

@@ -89,6 +89,20 @@ private slots:
         QVERIFY2(!ensemble.playback.speedSetting().paused, "the run must resume automatically");
     }
 
+    void doesNotIsolateLeaderThatTheUserHasIsolated() {
+        RunWithTrigger ensemble;
+        ensemble.execute("client ada at leader");
+        ensemble.playFor(200ms);
+        ensemble.trigger.isolateLeaderDuringWrite("/x", [&ensemble](NodeId) {
+            ensemble.execute("cut leader<->all");
+            ensemble.execute("client ada: create /x");
+        });
+        ensemble.playFor(200ms);
+
+        QVERIFY(ensemble.live.armedTriggerText().isEmpty() && !ensemble.hasHolds());
+        QVERIFY(ensemble.submitted.filter(QStringLiteral("cut")).isEmpty());
+    }
+
     void isolatesLeaderWithAnEntryThatNoFollowerHas() {
         RunWithTrigger ensemble;
         ensemble.trigger.isolateLeaderDuringWrite("/x", [&ensemble](NodeId) {
