@@ -45,7 +45,8 @@ bool acceptWrites(NodeSet nodes, Truth& truth) {
 /// A rival may depose the leader first, and the redirect then leads to the rival.
 bool takesRedirectedWrites(NodeSet leader, Truth& truth) {
     const Truth::Writers& writers = truth.writers();
-    return (!writers.soon.empty() || writers.hasKilledNode) && isSubset(writers.now, leader);
+    const bool findsLeader = !writers.soon.empty() || !writers.afterRetry.empty() || writers.hasKilledNode;
+    return findsLeader && isSubset(writers.now, leader);
 }
 
 /// A sentence as the user reads it, and its meaning. `nodes` are those in the pattern's group.
@@ -130,7 +131,9 @@ bool holds(const model::Caption& caption, const model::TraceIndex& index, const 
         },
         [&](const HoldStarted&) { return hasFault(FaultKind::Hold); },
         [&](const ElectionStarted&) { return simulator.role(node) == trace::Role::Looking || leads; },
-        [&](const OneOf<VotesChanged, LeaderFound, ReadOnly> auto&) { return !simulator.isServing(node); },
+        [&](const OneOf<VotesChanged, ReadOnly> auto&) { return !simulator.isServing(node); },
+        // Only a ZAB learner has to synchronize before it serves.
+        [&](const LeaderFound&) { return !leads && (index.traits().hasRequestLog || !simulator.isServing(node)); },
         [&](const LeaderElected& elected) { return leads && elected.voters.contains(node); },
         [&](const OneOf<EpochEstablished, SyncChosen> auto&) { return leads; },
         [&](const LearnersJoined&) { return simulator.isServing(node) && !leads; },

@@ -40,18 +40,22 @@ const Truth::Writers& Truth::writers() {
     copy.takeClientResponses();
 
     std::map<std::string, NodeId> waiting;
-    for (const NodeId node : runningNodes().nodes()) {
-        const std::string client = "probe-" + toString(node);
+    const auto probe = [&](const std::string& client, NodeId node) {
         command::ClientRequest write;
         write.client = client;
         write.verb = command::ClientVerb::Create;
         write.path = "/" + client;
-        (void)copy.execute(command::StartClient{client, command::selectNode(node)}, trace::CommandSource::User);
         if (copy.execute(write, trace::CommandSource::User)) waiting.emplace(client, node);
+    };
+    for (const NodeId node : runningNodes().nodes()) {
+        const std::string client = "probe-" + toString(node);
+        (void)copy.execute(command::StartClient{client, command::selectNode(node)}, trace::CommandSource::User);
+        probe(client, node);
     }
 
     Writers& out = m_writers.emplace(Writers());
     bool haveRolesChanged = false;
+    NodeSet retrying;
     const VirtualTime end = copy.now() + Timeout;
     while (!waiting.empty() && copy.now() < end) {
         copy.runUntil(copy.now() + Stride);
@@ -61,15 +65,23 @@ const Truth::Writers& Truth::writers() {
         }
 
         for (const client::ResponseWithClientName& response : copy.takeClientResponses()) {
-            const auto probe = waiting.extract(response.client);
-            if (!probe) continue;
+            const auto entry = waiting.extract(response.client);
+            if (!entry) continue;
+
+            // A message that was already in flight can depose the leader. A client then tries again.
+            const NodeId node = entry.mapped();
+            if (response.connectionLoss && haveRolesChanged) {
+                retrying.insert(node);
+                probe(response.client, node);
+            }
 
             // The user may have restricted the root's ACL. A node that redirects the client has not accepted the write.
-            const bool isDone = response.error == tree::ErrorCode::Ok || response.error == tree::ErrorCode::NoAuth;
-            if (!isDone || response.connectionLoss || response.withdrawn || response.server != probe.mapped()) continue;
+            using enum tree::ErrorCode;
+            const bool isDone = response.error == Ok || response.error == NoAuth || response.error == NodeExists;
+            if (!isDone || response.connectionLoss || response.withdrawn || response.server != node) continue;
 
-            out.soon.insert(probe.mapped());
-            if (!haveRolesChanged) out.now.insert(probe.mapped());
+            (retrying.contains(node) ? out.afterRetry : out.soon).insert(node);
+            if (!haveRolesChanged) out.now.insert(node);
         }
     }
     return out;

@@ -22,8 +22,9 @@ public:
 
     /// The nodes at which a new client's write succeeds.
     struct Writers {
-        NodeSet now;   ///< It succeeds before any node changes its role.
-        NodeSet soon;  ///< It succeeds within a few timeouts, possibly after an election. This includes `now`.
+        NodeSet now;         ///< It succeeds before any node changes its role.
+        NodeSet soon;        ///< It succeeds within a few timeouts, possibly after an election. This includes `now`.
+        NodeSet afterRetry;  ///< The nodes that lost the first write to a change of roles, and accept another.
         bool hasKilledNode = false;  ///< The attempt has set off a crash that the user has armed.
     };
     /// Tries one write on each node.
