@@ -4,6 +4,7 @@
 
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/icon_button.h"
 #include "app/model/store/txn_text.h"
@@ -40,6 +41,14 @@ ExploreBar::ExploreBar(const model::ViewContext& context, ExploreBarParts parts)
     row->addWidget(m_modes);
     row->addWidget(createOptionsButton());
     if (m_parts.createConnectString) row->addWidget(m_parts.createConnectString(), 1);
+
+    // Between the guide and a lesson's panel, not everything fits. The main menu can also switch the view.
+    const auto fit = [this, row] {
+        const int returningWidth = m_modes->isHidden() ? m_modes->minimumSizeHint().width() + row->spacing() : 0;
+        m_modes->setVisible(row->minimumSize().width() + returningWidth <= width());
+    };
+    for (const QEvent::Type type : {QEvent::Resize, QEvent::LayoutRequest})
+        ui::onEvent(this, type, fit);
 
     connect(&m_state, &model::ViewState::mainViewChanged, this, &ExploreBar::showMode);
     showMode();

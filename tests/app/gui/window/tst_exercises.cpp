@@ -11,8 +11,10 @@
 
 #include "app/gui/tabs/learn/lesson_progress.h"
 #include "app/gui/tabs/learn/worksheet.h"
+#include "app/gui/ui/widgets/large_button.h"
 #include "app/gui/views/playback/caption_controller.h"
 #include "app/gui/views/timeline/time_band.h"
+#include "app/gui/window/guide_panel.h"
 #include "app/gui/window/run_files.h"
 #include "app/model/clients/placed_clients.h"
 #include "tests/support/windows.h"
@@ -370,6 +372,22 @@ private slots:
         const QString kept = files.recentFiles().value(0).path;
         QVERIFY2(QFileInfo(kept).fileName().startsWith(u"exercise_zab_commit_quorum-"), qPrintable(kept));
         QVERIFY(scenario::format(backend::readScenario(kept).value()).contains("kill 1"));
+    }
+
+    void buttonsKeepTheirWidthBesideTheGuide() {
+        Student student;
+        student.window().resize(1280, 720);
+        QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.submit("kill 1");
+        QVERIFY(student.hasLeftLesson());
+        QWidget& guide = student.window().showGuide();
+
+        const auto& partition = student.inTab<ui::LargeButton>("largeSplit");
+        EVENTUALLY_VERIFY(!student.inTab("showSequence").isVisibleTo(&student.window()));
+        EVENTUALLY_VERIFY(partition.width() >= partition.widthWithoutLabel());
+
+        guide.hide();
+        EVENTUALLY_VERIFY(student.inTab("showSequence").isVisibleTo(&student.window()));
     }
 
     void listHasNoBarsOfTheLesson() {
