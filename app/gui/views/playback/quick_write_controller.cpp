@@ -22,6 +22,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool isSameWrite(const command::ClientRequest& a, const command::ClientRequest& b) {
+    return a.verb == b.verb && a.path == b.path && a.data == b.data;
+}
+
 /// Returns the writes of the znode that are in the trace and have no outcome yet. A branch inherits them.
 std::vector<analysis::RequestOutcome> unansweredWrites(const model::Run& run, const std::string& path) {
     std::vector<analysis::RequestOutcome> out = run.clients.requests.unansweredRequests();
@@ -61,15 +65,21 @@ std::string pinnedClientName(NodeId node, int count) {
 QuickWriteController::QuickWriteController(const model::ViewContext& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
     connect(&context.run.clients, &model::ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
-    const auto forgetWrites = [this] {
+    connect(&context.live.branches(), &model::BranchState::runReplaced, this, [this] {
         m_lastValue.clear();
         m_pendingWrites.clear();
-    };
-    // A refused write does not use up its value.
-    connect(&context.live, &model::LiveStatus::commandFinished, this, [forgetWrites](const command::Command&, bool ok) {
-        if (!ok) forgetWrites();
     });
-    connect(&context.live.branches(), &model::BranchState::runReplaced, this, forgetWrites);
+
+    // A refused write gets no response, and does not use up its value.
+    connect(&context.live, &model::LiveStatus::commandFinished, this, [this](const command::Command& command, bool ok) {
+        const auto* request = std::get_if<command::ClientRequest>(&command);
+        if (ok || !request) return;
+
+        std::erase_if(m_pendingWrites, [request](const PendingWrite& each) {
+            return each.request.client == request->client && isSameWrite(each.request, *request);
+        });
+        if (request->data == m_lastValue) m_lastValue.clear();
+    });
 }
 
 QString QuickWriteController::disabledReason() const {
@@ -81,8 +91,7 @@ QString QuickWriteController::disabledReason() const {
 void QuickWriteController::handleResponse(const analysis::RequestOutcome& response) {
     constexpr int MaxAttempts = 3;  // A program might keep creating and deleting the znode.
     const auto pending = std::ranges::find_if(m_pendingWrites, [&response](const PendingWrite& each) {
-        return each.request.client == response.client && each.request.verb == response.request.verb &&
-               each.request.path == response.request.path && each.request.data == response.request.data;
+        return each.request.client == response.client && isSameWrite(each.request, response.request);
     });
     if (pending == m_pendingWrites.end()) return;
 

@@ -112,6 +112,16 @@ private slots:
         QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
     }
 
+    void otherRefusalDoesNotCancelSecondAttempt() {
+        test::RunWithWriter ensemble;
+        ensemble.writer.writeNextValueToNode(ensemble.leader());
+        ensemble.writer.writeNextValueToNode(ensemble.node("follower"));
+        ensemble.live.reportCommandResult(command::HealAll{}, false, u"refused"_s);
+        ensemble.pass(1s);
+        ensemble.pass(1s);
+        QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
+    }
+
     void overtakenCreateDoesNotOverwriteLaterWriteOfItsClient() {
         test::RunWithWriter ensemble;
         const NodeId follower = ensemble.node("follower");
