@@ -85,8 +85,8 @@ public:
         if (const QString leaders = severalLeadersText(index); !leaders.isEmpty()) return leaders;
 
         const ClusterState& state = index.shownState();
-        if (!isBasicRaft(index) || !canLeaderCommit(state) || state.nodes().size() == 1)
-            return writeAvailabilityText(index);
+        const bool hasRedirects = isBasicRaft(index) && state.nodes().size() > 1;
+        if (!hasRedirects || !canLeaderCommit(state) || hasViolation(index)) return writeAvailabilityText(index);
         return tr("Node %1 is the leader. Its followers redirect clients to it.").arg(state.leader().value);
     }
 

@@ -209,9 +209,13 @@ private:
 }  // namespace
 
 QString writeAvailabilityText(const TraceIndex& index) {
-    const ClusterState& state = index.shownState();
-    const auto hasOccurred = [&state](const trace::Violation& each) { return each.recordSeq <= state.seq(); };
-    return StatusFormatter(state, std::ranges::any_of(index.violations(), hasOccurred)).text();
+    return StatusFormatter(index.shownState(), hasViolation(index)).text();
+}
+
+bool hasViolation(const TraceIndex& index) {
+    const std::uint64_t seq = index.shownState().seq();
+    return std::ranges::any_of(index.violations(),
+                               [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
 }
 
 bool canLeaderCommit(const ClusterState& state) {

@@ -12,6 +12,9 @@ class TraceIndex;
 /// Names the leader and the nodes that accept writes at the shown moment.
 QString writeAvailabilityText(const TraceIndex& index);
 
+/// Returns whether an invariant has been violated at the shown moment or earlier.
+bool hasViolation(const TraceIndex& index);
+
 /// Returns whether the serving leader can reach a quorum that will follow it, and no other fault can stall it.
 bool canLeaderCommit(const ClusterState& state);
 
