@@ -89,6 +89,7 @@ void ActionChecker::begin(const Control& control) {
                 .lessonFile = m_app.window().lesson() ? m_app.window().lesson()->lesson().file : QString(),
                 .branchCount = m_app.branches().all().size(),
                 .branch = m_app.branches().current(),
+                .hasArmedTrigger = !m_app.live().armedTriggerText().isEmpty(),
                 .hasSelectedZnode = std::ranges::any_of(m_app.window().findChildren<QTreeView*>(), hasSelection),
                 .showsWrittenZnode = !m_writeErrors.empty() && m_app.index().isLive() &&
                                      live.lastWrittenPath() == written && live.node(live.leader()).tree.find(written)};
@@ -164,7 +165,9 @@ std::optional<Finding> ActionChecker::checkLabel() const {
 
         const QString details = u"%1: %2"_s.arg(describe(each.command), each.result);
         // A node refuses to start from a disk that the user has damaged.
-        if (isExact && !isOneOf<command::Restart>(each.command))
+        // A trigger that the user has armed can cut the same links at the same moment.
+        const bool racesWithTrigger = m_before.hasArmedTrigger && command::injects(each.command, FaultKind::Cut);
+        if (isExact && !isOneOf<command::Restart>(each.command) && !racesWithTrigger)
             return Finding{u"an enabled button was refused"_s, details};
         if (m_notices.isEmpty()) return Finding{u"refused without a word"_s, details};
     }
