@@ -2734,6 +2734,14 @@ The current branch is kept, with everything that the clients have done.</source>
             <numerusform>%n 次写入中有 %1 次失败</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Node %1 still believes that it leads.</source>
+        <translation>节点 %1 仍以为自己是 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1 serves reads and forwards writes to node %2, an earlier leader.</source>
+        <translation>节点 %1 处理读请求，并将写请求转发给之前的 Leader（节点 %2）。</translation>
+    </message>
 </context>
 <context>
     <name>CatchingUp</name>

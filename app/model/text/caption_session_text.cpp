@@ -158,6 +158,12 @@ private:
             return (m_state.storeRules().isAlwaysAvailable() ? tr("Node %1 responds without contacting other nodes.")
                                                              : tr("Node %1 responds after contacting other replicas."))
                 .arg(node());
+
+        const bool isDeposed = m_index.leader() && m_index.leader() != server.leader;
+        if (isDeposed && server.leader == m_node) return tr("Node %1 still believes that it leads.").arg(node());
+        if (isDeposed && server.leader)
+            return tr("Node %1 serves reads and forwards writes to node %2, an earlier leader.")
+                .arg(node(), toQString(server.leader));
         if (server.leader == m_node) return tr("Node %1 is the leader and orders all writes.").arg(node());
         return tr("Node %1 serves reads and forwards writes to the leader, node %2.")
             .arg(node(), toQString(server.leader));

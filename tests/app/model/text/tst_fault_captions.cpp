@@ -73,6 +73,20 @@ private slots:
         QCOMPARE(ensemble.status(), u"Nodes 2 and 3 each act as the leader. Node 3 accepts writes."_s);
     }
 
+    void clientOfDeposedLeaderIsNotToldThatItLeads() {
+        FaultyEnsemble ensemble({.protocol = Protocol::Raft, .variant = ProtocolVariant::basic()});
+        QVERIFY(ensemble.passUntil([&] { return ensemble.leader() != NodeId{}; }));
+        const NodeId first = ensemble.leader();
+        ensemble.execute("cut leader<->all");
+        QVERIFY(ensemble.passUntil([&] { return ensemble.leader() != first; }));
+
+        ensemble.execute("client ada at " + toString(first));
+        const auto latest = [&]() -> const Caption& { return ensemble.index.captions().captions().back(); };
+        QVERIFY(ensemble.passUntil([&] { return latest().is<caption::ClientAdded>(); }));
+        QCOMPARE(captionText(latest(), ensemble.index, {}).summary,
+                 u"Node %1 still believes that it leads."_s.arg(first.value));
+    }
+
     void promisesNoWritesAfterViolation() {
         FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
         trace::Batch batch = ensemble.simulator.takeBatch();
