@@ -89,6 +89,11 @@ Tempo::Beat Tempo::beatOf(const model::Caption& caption, const model::ClusterSta
     const Headline& previous = latest();
     if (!previous.caption) return beat;
 
+    // A headline must not go on saying that a node leads or follows after it has given up that role.
+    const bool changesRole = beat == Beat::Reaction && isOneOf<trace::RoleChanged>(caption.record.event);
+    if (changesRole && previous.beat == Beat::Recovery && previous.caption->record.node == caption.record.node)
+        return beat;
+
     const bool followsClosely = caption.record.at - previous.caption->record.at < MaxEchoDelay;
     const bool isOutcomeOfPrevious = previous.beat == Beat::Proposal && caption.is<model::caption::SessionClosed>();
     if (mayBeEcho(caption) && followsClosely && !isOutcomeOfPrevious) return Beat::Detail;

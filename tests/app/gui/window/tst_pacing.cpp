@@ -119,6 +119,27 @@ class TestPacing : public QObject {
     }
 
 private slots:
+    void headlineOfNewLeaderEndsWhenItStepsDown() {
+        test::SimulatedRun ensemble;
+        ensemble.executeEach({"hold PING all<->all", "kill leader"});
+        Tempo tempo;
+        const auto showLatest = [&] {
+            tempo.add(ensemble.index.captions().captions().back(), ensemble.index.shownState());
+            tempo.catchUp();
+        };
+
+        QVERIFY(ensemble.passUntil([&] {
+            showLatest();
+            return tempo.caption()->is<caption::EpochEstablished>();
+        }));
+        const NodeId leader = tempo.caption()->record.node;
+        QVERIFY(ensemble.passUntil([&] {
+            showLatest();
+            return ensemble.index.node(leader).role != trace::Role::Leading;
+        }));
+        QVERIFY(!tempo.caption()->is<caption::EpochEstablished>());
+    }
+
     void writeTakesFiveSeconds_data() { addEnsembles(); }
     void writeTakesFiveSeconds() {
         QFETCH(simulator::SimulatorConfig, config);
