@@ -90,9 +90,10 @@ Tempo::Beat Tempo::beatOf(const model::Caption& caption, const model::ClusterSta
     if (!previous.caption) return beat;
 
     // A headline must not go on saying that a node leads or follows after it has given up that role.
-    const bool changesRole = beat == Beat::Reaction && isOneOf<trace::RoleChanged>(caption.record.event);
-    if (changesRole && previous.beat == Beat::Recovery && previous.caption->record.node == caption.record.node)
-        return beat;
+    const NodeId node = previous.caption->record.node;
+    const bool namesRole = previous.beat == Beat::Recovery && !previous.caption->is<model::caption::PaxosStep>();
+    const bool isOutdated = namesRole && caption.record.node == node && state.node(node).role == trace::Role::Looking;
+    if (isOutdated && (beat == Beat::Reaction || beat == Beat::Detail)) return Beat::Reaction;
 
     const bool followsClosely = caption.record.at - previous.caption->record.at < MaxEchoDelay;
     const bool isOutcomeOfPrevious = previous.beat == Beat::Proposal && caption.is<model::caption::SessionClosed>();
