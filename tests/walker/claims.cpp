@@ -158,6 +158,13 @@ bool holds(const model::Caption& caption, const model::TraceIndex& index, const 
     return std::visit(claims, caption.details);
 }
 
+/// A thawed node handles its whole backlog in one event, so the simulator cannot stop between those steps.
+bool changesRoleAgainAtOnce(const trace::Record& event, std::uint64_t endOfStep, const model::RecordStore& records) {
+    for (std::uint64_t seq = endOfStep + 1; records.contains(seq) && records.at(seq).at == event.at; ++seq)
+        if (records.at(seq).node == event.node && trace::as<trace::RoleChanged>(records.at(seq))) return true;
+    return false;
+}
+
 std::optional<Finding> checkEvent(test::LiveWindow& app, backend::SimulatorRun& run, const QString& text) {
     const model::TraceIndex& index = app.index();
     const model::Caption* caption = app.run().viewState.pinnedCaption();
@@ -165,6 +172,8 @@ std::optional<Finding> checkEvent(test::LiveWindow& app, backend::SimulatorRun& 
     if (!caption || !index.records().contains(caption->record.seq)) return std::nullopt;
 
     const std::uint64_t endOfStep = index.records().endOfStep(caption->record.seq);
+    if (changesRoleAgainAtOnce(caption->record, endOfStep, index.records())) return std::nullopt;
+
     const std::optional<Truth> truth = Truth::at(run, {caption->record.at, endOfStep});
     if (!truth || holds(*caption, index, *truth)) return std::nullopt;
     return Finding{u"false caption of kind %1"_s.arg(caption->details.index()),
