@@ -376,10 +376,11 @@ private slots:
 
     void buttonsKeepTheirWidthBesideTheGuide() {
         Student student;
-        student.window().resize(1280, 720);
         QVERIFY(student.opens(u"leader_crashes"_s, 1));
+        student.window().resize(1280, 720);
         student.submit("kill 1");
         QVERIFY(student.hasLeftLesson());
+        EVENTUALLY_VERIFY(student.inTab("showSequence").isVisibleTo(&student.window()));
         QWidget& guide = student.window().showGuide();
 
         const auto& partition = student.inTab<ui::LargeButton>("largeSplit");
