@@ -16742,6 +16742,10 @@ token (czxid) %4</source>
         <source>Read %1 through the leader&apos;s log</source>
         <translation>通过 Leader 的日志读取 %1</translation>
     </message>
+    <message>
+        <source>This client has crashed.</source>
+        <translation>该客户端已崩溃。</translation>
+    </message>
 </context>
 <context>
     <name>QuorumDiagram</name>

@@ -304,6 +304,7 @@ QString QuickWriteController::requestDisabledReason(const std::string& client) c
         return tr(
             "This client is running a recipe and does not accept requests. Use the Recipes view to control the "
             "client.");
+    if (known->state == trace::ClientProcessState::Dead) return tr("This client has crashed.");
     return known->state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 

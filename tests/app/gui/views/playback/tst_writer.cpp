@@ -153,14 +153,16 @@ private slots:
         QCOMPARE(helloOnEachNode(ensemble), u"b b b"_s);
     }
 
-    void writeAtNodeAvoidsFrozenClient() {
-        test::RunWithWriter ensemble;
-        ensemble.writer.addPinnedClient(NodeId{2});
-        ensemble.pass(500ms);
-        ensemble.execute("freeze client ben");
-        ensemble.writer.writeNextValueToNode(NodeId{2});
-        ensemble.pass(1s);
-        QCOMPARE(helloOf(ensemble), "a");
+    void writeAtNodeAvoidsClientThatDoesNotRun() {
+        for (const char* fault : {"freeze client ben", "kill client ben"}) {
+            test::RunWithWriter ensemble;
+            ensemble.writer.addPinnedClient(NodeId{2});
+            ensemble.pass(500ms);
+            ensemble.execute(fault);
+            ensemble.writer.writeNextValueToNode(NodeId{2});
+            ensemble.pass(1s);
+            QCOMPARE(helloOf(ensemble), "a");
+        }
     }
 
     void twoQuickClicksAfterCustomDataWriteTwoValues() {
