@@ -21026,6 +21026,10 @@ token (czxid) %4</source>
         <source>Writes may fail, because an invariant has been violated.</source>
         <translation>由于违反了不变式，写入可能失败。</translation>
     </message>
+    <message>
+        <source>The leader, node %1, has no quorum in the new configuration. Writes cannot commit.</source>
+        <translation>Leader（节点 %1）在新配置中没有多数派。写入无法提交。</translation>
+    </message>
 </context>
 <context>
     <name>SubtreeActions</name>

@@ -44,6 +44,19 @@ NodeSet servedBy(NodeId leader, const ClusterState& state) {
     return out;
 }
 
+/// A change of the membership needs a quorum of the new configuration too, and later writes wait for it.
+bool lacksProposedQuorum(NodeId leader, const ClusterState& state) {
+    const std::optional<Membership>& proposed = state.membershipTracker().configurationOf(leader).proposed;
+    if (!proposed) return false;
+
+    NodeSet reachable;
+    for (const auto& [id, node] : state.nodes()) {
+        const bool isCut = state.cutLinks().contains({id, leader}) || state.cutLinks().contains({leader, id});
+        if (node.isRunning() && !isCut) reachable.insert(id);
+    }
+    return !proposed->isQuorum(reachable);
+}
+
 /// Returns whether the fault can keep a write from completing, although the nodes are running and connected.
 bool canStallWrites(const trace::ActiveFault& fault, const ClusterState& state) {
     constexpr VirtualTime MaxHarmlessDelay = VirtualTime::ofMs(100);  // A few of them fit into any usual timeout.
@@ -98,6 +111,10 @@ public:
             return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
                 .arg(toQString(leader), minorityVotersText(linked, m_membership));
         }
+
+        if (lacksProposedQuorum(leader, m_state) && !leaderCommitsAlone(m_state))
+            return tr("The leader, node %1, has no quorum in the new configuration. Writes cannot commit.")
+                .arg(leader.value);
 
         if (isSuperseded(leader, linked, m_state)) return supersededText(leader);
         if (committing.empty() && !traitsOf(m_state.protocol()).hasRequestLog) return electedText(leader);

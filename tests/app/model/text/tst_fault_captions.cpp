@@ -87,6 +87,18 @@ private slots:
                  u"Node %1 still believes that it leads."_s.arg(first.value));
     }
 
+    void writesNeedQuorumOfProposedConfigurationToo() {
+        FaultyEnsemble ensemble;
+        ensemble.execute("remove-server 3");
+        const auto isProposed = [&] {
+            return ensemble.index.liveState().membershipTracker().configurationOf(NodeId{3}).proposed.has_value();
+        };
+        QVERIFY(ensemble.passUntil(isProposed));
+        ensemble.execute("cut 1<->3");
+        QVERIFY2(ensemble.status().endsWith(u"new configuration. Writes cannot commit."),
+                 qPrintable(ensemble.status()));
+    }
+
     void promisesNoWritesAfterViolation() {
         FaultyEnsemble ensemble(test::configWithout(Rule::ZabCommitQuorum));
         trace::Batch batch = ensemble.simulator.takeBatch();
