@@ -4,6 +4,7 @@
 #include <QTreeView>
 
 #include "app/common/strings/formatting.h"
+#include "app/common/strings/translation.h"
 #include "app/gui/views/playback/quick_write_controller.h"
 #include "engine/base/containers.h"
 #include "engine/base/overload.h"
@@ -89,6 +90,7 @@ void ActionChecker::begin(const Control& control) {
                 .lessonFile = m_app.window().lesson() ? m_app.window().lesson()->lesson().file : QString(),
                 .branchCount = m_app.branches().all().size(),
                 .branch = m_app.branches().current(),
+                .hasLeader = bool(live.leader()),
                 .hasArmedTrigger = !m_app.live().armedTriggerText().isEmpty(),
                 .hasSelectedZnode = std::ranges::any_of(m_app.window().findChildren<QTreeView*>(), hasSelection),
                 .showsWrittenZnode = !m_writeErrors.empty() && m_app.index().isLive() &&
@@ -167,7 +169,9 @@ std::optional<Finding> ActionChecker::checkLabel() const {
         // A node refuses to start from a disk that the user has damaged.
         // A trigger that the user has armed can cut the same links at the same moment.
         const bool racesWithTrigger = m_before.hasArmedTrigger && command::injects(each.command, FaultKind::Cut);
-        if (isExact && !isOneOf<command::Restart>(each.command) && !racesWithTrigger)
+        // The leader can step down while the click is on its way to the simulator.
+        const bool missesLeader = m_before.hasLeader && each.result == translated(makeText<Phrase::NoLeader>());
+        if (isExact && !isOneOf<command::Restart>(each.command) && !racesWithTrigger && !missesLeader)
             return Finding{u"an enabled button was refused"_s, details};
         if (m_notices.isEmpty()) return Finding{u"refused without a word"_s, details};
     }

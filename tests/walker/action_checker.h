@@ -32,6 +32,7 @@ private:
         QString lessonFile;
         std::size_t branchCount = 0;
         std::size_t branch = 0;
+        bool hasLeader = false;
         bool hasArmedTrigger = false;
         bool hasSelectedZnode = false;
         bool showsWrittenZnode = false;  ///< The last write is that of a Write button, and has succeeded.
