@@ -216,6 +216,8 @@ qs_add_test(walker_ensembles app $<TARGET_FILE:walker> --kinds ensemble --seeds 
 qs_add_test(walker_stores_and_given_states app $<TARGET_FILE:walker> --kinds store,given --seeds 1-10)
 qs_add_test(walker_lessons app $<TARGET_FILE:walker> --kinds lesson --seeds 1-10)
 qs_add_test(walker_exercises app $<TARGET_FILE:walker> --kinds exercise --seeds 1-8)
+qs_add_test(walker_lock_at_root app $<TARGET_FILE:walker> --start "ensemble raft replicas=3 seed=341"
+            "click menu of row 1 of znodeTree" "press item Show as recipe" "click item Lock" "click button Add client")
 qs_add_test(walker_processes "app;full" $<TARGET_FILE:walker> --kinds processes --seeds 1-3 --steps 20 --no-shrink)
 qs_add_test(walker_watch_on_processes "app;full" $<TARGET_FILE:walker> --start "processes zab" "click button Write"
             "click button Add watch" "click item 1 one-time data")

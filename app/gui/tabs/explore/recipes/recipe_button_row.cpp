@@ -92,7 +92,8 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         // queue. Otherwise, start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
         const model::NodeState* node = model::newestReplica(m_context.run.index);
-        const bool hasWaiters = isQueue && node && !node->tree.children(m_shown->path).empty();
+        // The root always has children, and is no valid path for a recipe.
+        const bool hasWaiters = isQueue && node && m_shown->path != "/" && !node->tree.children(m_shown->path).empty();
         if (hasWaiters && !model::findSemaphore(node->tree, m_shown->path)) {
             request.path = m_shown->path;
             request.clientCount = 1;
