@@ -117,7 +117,8 @@ bool holds(const model::Caption& caption, const model::TraceIndex& index, const 
     const auto hasFault = [&](FaultKind kind) {
         return std::ranges::contains(simulator.faults(), kind, &qs::Fault::kind);
     };
-    if (node && !simulator.membership().allMembers().contains(node)) return caption.is<MembershipStep>();
+    if (node && !simulator.membership().allMembers().contains(node))
+        return caption.is<MembershipStep, ResponsesLost, RequestAbandoned>();
     const bool leads = node && simulator.role(node) == trace::Role::Leading;
 
     const overload claims{
