@@ -28,8 +28,8 @@ string(JOIN "|" separate_units backend/local "gui/views/(charts|topology|txn_log
 
 set(linux_only common/net common/process backend/gateway backend/local backend/server_logs client cluster/directory
                cluster/backup cluster/daemon cluster/lifecycle testing/test_run testing/fault_test cli
-               gui/tabs/debug/fault_test gui/tabs/debug/incidents gui/tabs/debug gui/tabs/clusters/remote gui/tabs/clusters
-               gui/tabs/clusters/data_directory)
+               gui/tabs/debug/fault_test gui/tabs/debug/incidents gui/tabs/debug/programs gui/tabs/debug
+               gui/tabs/clusters/remote gui/tabs/clusters gui/tabs/clusters/data_directory)
 if(NOT EMSCRIPTEN)
   set(unused_modules gui/web)
 endif()
@@ -116,13 +116,12 @@ qs_module(gui/views/common USES engine/base engine/trace/* common/strings model/
 qs_module(gui/views/topology USES engine/base engine/trace/command engine/analysis common/strings model/* gui/ui/*
           gui/views/common)
 qs_module(gui/views/znodes/editor USES engine/base engine/zookeeper/tree engine/zookeeper/codec common/strings common
-          model/* gui/ui/style gui/ui/widgets LINKS nlohmann_json::nlohmann_json)
+          model/* gui/ui/style gui/ui/widgets LINKS nlohmann_json::nlohmann_json PkgConfig::libdeflate)
 qs_module(gui/views/znodes/actions USES engine/base/io engine/zookeeper/tree engine/trace/command
           engine/analysis engine/client/session common/strings common model/* gui/ui/* gui/views/znodes/editor)
 qs_module(gui/views/znodes/browser USES engine/base engine/zookeeper/tree engine/analysis common/strings common model/*
           gui/ui/* gui/views/znodes/editor gui/views/znodes/actions)
-qs_module(gui/views/sessions USES engine/base engine/analysis engine/analysis/history common/strings model/*
-          gui/ui/widgets gui/views/common)
+qs_module(gui/views/sessions USES engine/base common/strings gui/ui/widgets)
 qs_module(gui/views/messages USES engine/base common/strings model/* gui/ui/*)
 qs_module(gui/views/faults USES engine/base common/strings model/* gui/ui/* gui/views/common gui/views/topology)
 qs_module(gui/views/playback USES engine/base engine/zookeeper/* engine/trace/* engine/analysis common/strings common
@@ -161,9 +160,10 @@ qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common/strin
           cluster/daemon testing/test_run testing/fault_test gui/ui/* gui/views/charts)
 qs_module(gui/tabs/debug/incidents USES engine/analysis/* common/strings common backend/recording_files
           backend/server_logs model/* gui/ui/* gui/views/charts)
-qs_module(gui/tabs/debug USES engine/base engine/zookeeper/codec engine/trace/* common/strings model/* gui/ui/*
-          gui/views/common gui/views/topology gui/views/sessions gui/views/faults gui/tabs/debug/fault_test
-          gui/tabs/debug/incidents)
+qs_module(gui/tabs/debug/programs USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis
+          engine/analysis/incidents common/strings model/* gui/ui/* gui/views/common gui/views/faults
+          gui/views/znodes/browser gui/tabs/debug/incidents)
+qs_module(gui/tabs/debug USES common/strings model/* gui/ui/* gui/views/common gui/tabs/debug/*)
 qs_module(gui/tabs/clusters/remote USES engine/base engine/zookeeper/tree engine/trace/* engine/client/session
           common/strings common common/net model/* client gui/ui/* gui/views/topology gui/views/znodes/editor
           gui/views/znodes/actions gui/views/znodes/browser gui/views/sessions gui/views/charts)

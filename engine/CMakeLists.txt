@@ -78,15 +78,16 @@ qs_module(trace/text USES base zookeeper/tree trace/record)
 
 qs_module(invariants USES base zookeeper/tree zookeeper/config trace/command trace/record)
 
-qs_module(analysis USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording invariants)
+qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
+qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
+
+qs_module(analysis USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording invariants
+          client/recipes)
 qs_module(analysis/history USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording analysis)
 qs_module(analysis/incidents USES base zookeeper/codec trace/command trace/record trace/stream trace/recording analysis
           analysis/history)
 qs_module(analysis/logs USES base trace/record trace/recording analysis/history analysis/incidents
           LINKS nlohmann_json::nlohmann_json)
-
-qs_module(client/session USES base zookeeper/tree zookeeper/codec trace/command trace/record)
-qs_module(client/recipes USES base zookeeper/tree trace/command trace/record client/session)
 
 qs_module(protocols/common USES base zookeeper/codec trace/record trace/stream)
 qs_module(protocols/zab USES base zookeeper/tree zookeeper/config trace/record protocols/common)

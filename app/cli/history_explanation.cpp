@@ -106,8 +106,10 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
     m_json.insert(u"transaction"_s, transactionJson(*traced.txn, traced.appliedAt, run));
 
     const QString time = run.timeText(traced.appliedAt, HistoryText::Precision::Milliseconds);
+    const bool hasZxids = !traitsOf(run.context().settings.protocol).hasRequestLog;
     QStringList sentences{tr("The transaction with %1 (%2) was first applied at %3: %4")
-                              .arg(RequestText::txnId(zxid, run.context()), toQString(toHex(zxid)), time,
+                              .arg(RequestText::txnId(zxid, run.context()),
+                                   hasZxids ? toQString(zxid) : toQString(toHex(zxid)), time,
                                    translated(trace::describeTxn(traced.txn->body)))};
     if (traced.txn->session) {
         sentences << tr("It belongs to session %1 of %2.")
@@ -126,9 +128,17 @@ bool HistoryExplanation::findTransaction(const HistoryRun& run, Zxid zxid) {
 
 bool HistoryExplanation::findLastChange(const HistoryRun& run, const std::string& path) {
     const Zxid zxid = valueOrWarn(analysis::findLastChange(run.recording(), path), run, m_output);
-    if (zxid == Zxid{} || !findTransaction(run, zxid)) return false;
+    const bool hasIncidents = addLatestIncidents(run, [&path](const Incident& incident) {
+        return std::ranges::any_of(incident.paths(),
+                                   [&path](std::string_view each) { return analysis::isAtOrBelow(each, path); });
+    });
+    if (hasIncidents) m_json.insert(u"type"_s, u"incident"_s);
 
-    m_lines.prepend(tr("The last recorded change of %1:").arg(HistoryText::quoted(path)));
+    const qsizetype start = m_lines.size();
+    if (zxid == Zxid{} || !findTransaction(run, zxid)) return hasIncidents;
+
+    m_lines.insert(hasIncidents ? start + 1 : start,
+                   tr("The last recorded change of %1:").arg(HistoryText::path(path)));
     return true;
 }
 
@@ -136,7 +146,26 @@ bool HistoryExplanation::findLastSessionOf(const HistoryRun& run, const std::str
     const auto& logs = run.context().logs;
     const SessionId session = logs ? logs->findLastSessionAt(client)
                                    : valueOrWarn(analysis::findLastSessionOf(run.recording(), client), run, m_output);
-    return session && findSession(run, session);
+    if (!session || !findSession(run, session)) return false;
+
+    addLatestIncidents(run, [&client](const Incident& incident) {
+        return std::ranges::any_of(incident.clients(), [&client](const auto* each) { return each->isCalled(client); });
+    });
+    return true;
+}
+
+bool HistoryExplanation::addLatestIncidents(const HistoryRun& run,
+                                            const std::function<bool(const Incident&)>& isRelevant) {
+    constexpr std::size_t MaxExplained = 3;
+    std::vector<Incident> incidents = run.log().incidents();
+    std::erase_if(incidents, std::not_fn(isRelevant));
+
+    const std::size_t count = std::min(incidents.size(), MaxExplained);
+    if (count < incidents.size())
+        addParagraph({tr("These are the last %1 of %2 related incidents.").arg(count).arg(incidents.size())});
+    for (const Incident& incident : std::span(incidents).last(count))
+        addIncident(incident, nullptr, run);
+    return count > 0;
 }
 
 void HistoryExplanation::examine(const HistoryRun& run, Period period) {
@@ -171,6 +200,9 @@ void HistoryExplanation::addParagraph(const QStringList& lines) {
 }
 
 void HistoryExplanation::addIncident(const Incident& incident, const analysis::Effect* effect, const HistoryRun& run) {
+    const bool isNew = m_explained.insert(incident.id).second;
+    if (!isNew) return;
+
     const IncidentText text(incident, run.context());
     m_incidents << incidentJson(incident, run);
     addParagraph({tr("Incident %1 at %2 (%3): %4")

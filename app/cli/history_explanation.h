@@ -40,6 +40,8 @@ private:
 
     void addParagraph(const QStringList& lines);
     void addIncident(const analysis::Incident& incident, const analysis::Effect* effect, const HistoryRun& run);
+    /// Returns false if no incident is relevant.
+    bool addLatestIncidents(const HistoryRun& run, const std::function<bool(const analysis::Incident&)>& isRelevant);
     void addExpiry(SessionId session, const HistoryRun& run);
     void addIncidentOf(const analysis::TracedRequest& request, const HistoryRun& run);
     std::optional<ExplainedRequest> explain(const analysis::TracedRequest& request, const HistoryRun& run);
@@ -48,6 +50,7 @@ private:
     HistoryOutput& m_output;
     QStringList m_lines;
     QJsonObject m_json;
+    std::set<std::string> m_explained;  ///< The IDs of the incidents that have been printed.
     QJsonArray m_incidents;
     std::optional<ExplainedRequest> m_slowest;  ///< The result of examine() so far.
     bool m_hasRequests = true;                  ///< False for logs.

@@ -54,9 +54,42 @@ QJsonValue jsonOfEnum(Enum value, std::initializer_list<const char*> names) {
 
 void addOwner(QJsonObject& out, const analysis::ClientProcess& client) {
     out.insert(u"client"_s, jsonOfText(client.name));
+    out.insert(u"label"_s, jsonOfText(client.label));
     out.insert(u"program"_s, jsonOfText(client.program));
     out.insert(u"pid"_s, client.processId == 0 ? QJsonValue() : QJsonValue(qint64{client.processId}));
     out.insert(u"address"_s, jsonOfText(client.address));
+}
+
+QJsonObject jsonOfOwner(const analysis::ClientProcess& client) {
+    QJsonObject out;
+    addOwner(out, client);
+    return out;
+}
+
+void addDisruption(QJsonObject& out, const analysis::Disruption& disruption, const HistoryRun& run) {
+    QJsonArray holdings;
+    for (const analysis::Holding& each : disruption.holdings) {
+        const bool isDeleted = each.end == analysis::Claim::End::Deleted;
+        holdings << QJsonObject{
+            {u"role"_s, jsonOfEnum(each.role, {"leadership", "lock", "registration"})},
+            {u"path"_s, toQString(each.path)},
+            {u"znode"_s, toQString(each.znode)},
+            {u"fate"_s, jsonOfEnum(each.end, {"kept", "released", "deleted", "closed", "expired"})},
+            {u"lostAt"_s, jsonOfTime(each.lostAt, run)},
+            {u"deletedBy"_s, isDeleted ? jsonOfOwner(each.deleter) : QJsonValue()},
+            {u"takenOverAt"_s, jsonOfTime(each.takenOverAt, run)},
+            {u"successor"_s, each.takenOverAt.isNever() ? QJsonValue() : jsonOfOwner(each.successor)}};
+    }
+
+    out.insert(u"session"_s, toQString(disruption.session));
+    out.insert(u"holdings"_s, holdings);
+    out.insert(u"disconnectedAt"_s, jsonOfTime(disruption.disconnectedAt, run));
+    out.insert(u"resumedAt"_s, jsonOfTime(disruption.resumedAt, run));
+    out.insert(u"overlap"_s, QJsonValue());
+    if (const std::optional<analysis::Period> both = disruption.overlap())
+        out.insert(u"overlap"_s,
+                   QJsonObject{{u"start"_s, jsonOfTime(both->start, run)}, {u"end"_s, jsonOfTime(both->end, run)}});
+    addOwner(out, disruption.client);
 }
 
 void addEvidence(QJsonObject& out, const std::vector<analysis::Citation>& citations, const HistoryRun& run) {
@@ -106,7 +139,10 @@ void addDetails(QJsonObject& out, const analysis::Symptom& symptom, const Histor
         out.insert(u"timeoutMs"_s, jsonOfTimeout(expiry->timeout));
         out.insert(u"requestedTimeoutMs"_s, jsonOfTimeout(expiry->requestedTimeout));
         out.insert(u"count"_s, jsonOfCount(expiry->count));
+        out.insert(u"ephemerals"_s, QJsonArray::fromStringList(toStringList(expiry->ephemerals)));
         addOwner(out, expiry->client);
+    } else if (const auto* disruption = symptom.as<analysis::Disruption>()) {
+        addDisruption(out, *disruption, run);
     } else if (const auto* slow = symptom.as<analysis::SlowRequests>()) {
         out.insert(u"count"_s, jsonOfCount(slow->writeCount + slow->otherCount));
         out.insert(u"slowest"_s, requestJson(slow->slowest, run));
@@ -175,7 +211,7 @@ SessionSummary SessionSummary::of(const analysis::TracedSession& session, const 
                        .requestCount = session.requestCount};
     if (!session.openedAt.isNever()) out.openedMs = run.msAt(session.openedAt);
     if (!session.endedAt.isNever()) out.endedMs = run.msAt(session.endedAt);
-    if (!session.connections.empty()) out.server = session.connections.back().server;
+    if (!session.connections.empty()) out.server = session.connections.back().node;
     if (run.context().logs) {
         out.isLost = session.end == analysis::SessionEnd::None;
         out.requestCount.reset();
@@ -198,6 +234,10 @@ QJsonObject incidentJson(const analysis::Incident& incident, const HistoryRun& r
                               {u"command"_s, toQString(fault.as<analysis::FaultCommand>()->command)}};
     }
 
+    QJsonArray disconnected;
+    for (const analysis::ClientProcess& client : incident.disconnected.clients)
+        disconnected << jsonOfOwner(client);
+
     const model::IncidentText text(incident, run.context());
     return {{u"id"_s, toQString(incident.id)},
             {u"kind"_s, toQString(incident.kind())},
@@ -208,6 +248,7 @@ QJsonObject incidentJson(const analysis::Incident& incident, const HistoryRun& r
             {u"causes"_s, jsonOfCauses(incident.mainEffect().causes, run)},
             {u"alsoPresent"_s, jsonOfCauses(incident.alsoPresent, run)},
             {u"effects"_s, effects},
+            {u"disconnected"_s, disconnected},
             {u"planned"_s, incident.isRollingRestart},
             {u"injectedFaults"_s, faults}};
 }

@@ -28,10 +28,7 @@ namespace {
 bool selectsClient(const ClientFilter& filter, SessionId session, const analysis::ClientProcess& client) {
     if (filter.session && filter.session != session) return false;
     if (filter.processId != 0 && filter.processId != client.processId) return false;
-    if (filter.program.isEmpty()) return true;
-
-    const std::string name = filter.program.toStdString();
-    return name == client.program || name == client.name || name == client.address;
+    return filter.program.isEmpty() || client.isCalled(filter.program.toStdString());
 }
 
 /// A cell is never empty, so that awk finds the columns after it.
@@ -181,7 +178,7 @@ private:
 
     void print(const TracedRequest& request, const HistoryRun& run) {
         static const QStringList titles =
-            u"TIME|LATENCY|SERVER|SESSION|PROGRAM     |PID    |ZXID        |RESULT    |REQUEST"_s.split(u'|');
+            u"TIME|LATENCY|SERVER|SESSION|PROGRAM     |PID    |LABEL|ZXID        |RESULT    |REQUEST"_s.split(u'|');
         if (!selects(request, run)) return;
 
         m_hasFound = true;
@@ -190,20 +187,21 @@ private:
         const QString zxid = request.zxid == Zxid{} ? u"-"_s : toQString(toHex(request.zxid));
         m_output.printRow(titles, {run.timeText(request.receivedAt, HistoryText::Precision::Milliseconds),
                                    durationText(request.latency), toQString(request.server), toQString(request.session),
-                                   orDash(HistoryText::program(request.client)), pidCell(request.client), zxid,
-                                   model::RequestText::result(request), model::RequestText::operation(request)});
+                                   orDash(HistoryText::program(request.client)), pidCell(request.client),
+                                   orDash(toQString(request.client.label)), zxid, model::RequestText::result(request),
+                                   model::RequestText::operation(request)});
     }
 
     /// The history of a path includes its deletion at the end of a session, although no request has named it.
     void printDeletions(const TracedSession& session, const HistoryRun& run) {
         if (m_glob.empty()) return;
 
-        for (const std::string_view path : tree::pathsOf(m_scanner->state().sessions().newTxn()->body)) {
+        for (const std::string& path : session.ephemerals) {
             print({.receivedAt = session.endedAt,
                    .session = session.id,
                    .client = session.client,
                    .opcode = std::to_underlying(codec::Opcode::Delete),
-                   .path = std::string(path),
+                   .path = path,
                    .end = analysis::RequestEnd::Answered,
                    .zxid = session.closeZxid,
                    .deletedWith = session.end},
@@ -324,12 +322,13 @@ private:
                 timeout,
                 session.requestCount ? QString::number(*session.requestCount) : u"-"_s,
                 pidCell(session.client),
+                orDash(toQString(session.client.label)),
                 orDash(HistoryText::program(session.client))};
     }
 
     void printRows() {
         static const QStringList titles =
-            u"SESSION|STATE  |OPENED|ENDED   |SERVER|TIMEOUT|REQUESTS|PID    |PROGRAM"_s.split(u'|');
+            u"SESSION|STATE  |OPENED|ENDED   |SERVER|TIMEOUT|REQUESTS|PID    |LABEL|PROGRAM"_s.split(u'|');
         std::map<std::pair<std::string, qint64>, std::vector<SessionSummary>> processes;
         for (const SessionSummary& session : std::exchange(m_rows, {})) {
             m_output.reserve(cellsOf(session));

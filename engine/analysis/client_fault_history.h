@@ -1,5 +1,5 @@
 // Records the faults that commands have injected into the links of each client. A client is identified by the name that
-// it had at the time (see RequestTracker::nameAt()).
+// it had at the time (see ClientDirectory::nameAt()).
 #pragma once
 
 #include <map>

@@ -30,7 +30,7 @@ trace::TxnRef CommitTracker::txnCommittedBy(const trace::Record& record) const {
     return applied && !m_recovering.contains(record.node) ? applied->txn : trace::TxnRef();
 }
 
-void CommitTracker::apply(const trace::Record& record, const trace::Tables& tables) {
+void CommitTracker::apply(const trace::Record& record, TableView tables) {
     m_committed = {};
     m_committedExpiries.clear();
     if (!record.node) return;
@@ -44,6 +44,8 @@ void CommitTracker::apply(const trace::Record& record, const trace::Tables& tabl
 
     // A new ZAB leader commits the history that it has inherited all at once.
     for (trace::TxnRef each = m_committed; !m_proposedExpiries.empty();) {
+        if (!tables.txn(each)) break;
+
         const tree::Txn& txn = *tables.txn(each);
         if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) {
             const bool wasProposed = m_proposedExpiries.erase(txn.session) > 0;

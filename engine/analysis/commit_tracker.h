@@ -6,14 +6,14 @@
 #include <set>
 #include <vector>
 
+#include "engine/analysis/table_view.h"
 #include "engine/trace/record/batch.h"
-#include "engine/trace/record/tables.h"
 
 namespace qs::analysis {
 
 class CommitTracker {
 public:
-    void apply(const trace::Record& record, const trace::Tables& tables);
+    void apply(const trace::Record& record, TableView tables);
 
     /// Returns the transaction that the last record shows to be committed, with all of its predecessors, or 0.
     trace::TxnRef committedTxn() const { return m_committed; }

@@ -49,15 +49,6 @@ void RequestHistory::update(std::uint64_t number, const RequestOutcome& request,
     }
 }
 
-void RequestHistory::changeClientName(const std::string& client, const std::string& name) {
-    auto entries = m_entries.extract(client);
-    if (entries.empty()) return;
-    entries.key() = name;
-    for (Entry& entry : entries.mapped())
-        entry.request.client = name;
-    m_entries.insert(std::move(entries));
-}
-
 std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& client, std::uint64_t seq) const {
     auto* known = findValue(m_entries, client);
     if (!known) return std::nullopt;

@@ -1,5 +1,5 @@
 // Stores each client's most recent requests and responses so that they can be queried as of any record. Long data
-// is truncated. Clients are identified by name, such as "ada" for a built-in client or "client 1" for an external one.
+// is truncated. A built-in client is identified by its name, and an external one by keyOf() its session.
 #pragma once
 
 #include <deque>
@@ -36,12 +36,15 @@ public:
     /// A stored request keeps enough of its data and operations to show this many characters of its command.
     static constexpr std::size_t MaxTextLength = 300;
 
+    /// No name of a client has a space.
+    static std::string keyOf(SessionId external) { return "session " + toString(external); }
+
     /// Adds the request that record `seq` has submitted. `number` must be greater than that of the client's earlier
     /// requests.
     void addPending(std::uint64_t number, RequestOutcome request, std::uint64_t seq);
     /// Stores what record `seq` has reported: the response to a request, or the node that received it.
     void update(std::uint64_t number, const RequestOutcome& request, std::uint64_t seq);
-    void changeClientName(const std::string& client, const std::string& name);
+
     /// Returns the client's last request as of record `seq`, or nullopt if there was none or it has been evicted.
     /// A time would be ambiguous, because many records can have the same time.
     std::optional<RequestOutcome> lastRequest(const std::string& client, std::uint64_t seq) const;

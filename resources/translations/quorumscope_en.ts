@@ -282,16 +282,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>ClientFaultPanel</name>
-    <message numerus="yes">
-        <source>%n fault(s)</source>
-        <translation>
-            <numerusform>%n fault</numerusform>
-            <numerusform>%n faults</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ClusterCommand</name>
     <message numerus="yes">
         <source>Restored %n znode(s) as of zxid %1.</source>
@@ -418,16 +408,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>DebugPage</name>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>%n program connected</numerusform>
-            <numerusform>%n programs connected</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>DeleteDialog</name>
     <message numerus="yes">
         <source>There are too many znodes to delete atomically, so the deletion uses %n transaction(s), children first. An error stops the deletion, and znodes that were already deleted are not restored.</source>
@@ -533,6 +513,16 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>At the time limit, the service had %n ephemeral znode there, and %1 without faults.</numerusform>
             <numerusform>At the time limit, the service had %n ephemeral znodes there, and %1 without faults.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FaultMenu</name>
+    <message numerus="yes">
+        <source>Clear %n fault(s)</source>
+        <translation>
+            <numerusform>Clear %n fault</numerusform>
+            <numerusform>Clear %n faults</numerusform>
         </translation>
     </message>
 </context>
@@ -725,6 +715,13 @@ The current branch is kept, with everything that the clients have done.</numerus
             <numerusform>%1 was refused at least %n times</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The incident has %n more such event(s).</source>
+        <translation>
+            <numerusform>The incident has %n more such event.</numerusform>
+            <numerusform>The incident has %n more such events.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>IncidentsPage</name>
@@ -757,16 +754,6 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>%n client notified that a znode was deleted</numerusform>
             <numerusform>%n clients notified that a znode was deleted</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>LockStatusBar</name>
-    <message numerus="yes">
-        <source>%n client(s) share lock %1.</source>
-        <translation>
-            <numerusform>%n client shares lock %1.</numerusform>
-            <numerusform>%n clients share lock %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -886,6 +873,33 @@ The current branch is kept, with everything that the clients have done.</numerus
         <translation>
             <numerusform>The value is chosen once %n more acceptor accepts this ballot.</numerusform>
             <numerusform>The value is chosen once %n more acceptors accept this ballot.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ProgramLanes</name>
+    <message numerus="yes">
+        <source>%n session(s)</source>
+        <translation>
+            <numerusform>%n session</numerusform>
+            <numerusform>%n sessions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n more not shown)</source>
+        <translation>
+            <numerusform>%1 (%n more not shown)</numerusform>
+            <numerusform>%1 (%n more not shown)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ProgramsPage</name>
+    <message numerus="yes">
+        <source>%n more process(es) are not shown. Search for a label, a name or a PID to see one.</source>
+        <translation>
+            <numerusform>%n more process is not shown. Search for a label, a name or a PID to see one.</numerusform>
+            <numerusform>%n more processes are not shown. Search for a label, a name or a PID to see one.</numerusform>
         </translation>
     </message>
 </context>

@@ -4020,92 +4020,6 @@ The current branch is kept, with everything that the clients have done.</source>
     </message>
 </context>
 <context>
-    <name>ClientFaultPanel</name>
-    <message>
-        <source>This client has no session.</source>
-        <translation>此客户端当前没有会话。</translation>
-    </message>
-    <message>
-        <source>Select a client in the Sessions list first.</source>
-        <translation>请先在会话列表中选择一个客户端。</translation>
-    </message>
-    <message>
-        <source>This client is not connected.</source>
-        <translation>此客户端未连接。</translation>
-    </message>
-    <message>
-        <source>This client needs a name before commands can refer to it. Double-click it in the Sessions list to name it.</source>
-        <translation>此客户端尚未命名，无法在命令中引用。请先在会话列表中双击并命名。</translation>
-    </message>
-    <message>
-        <source>This client is isolated from all servers.</source>
-        <translation>此客户端已与所有服务器隔离。</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>当前没有 Leader。</translation>
-    </message>
-    <message>
-        <source>Crash leader</source>
-        <translation>让 Leader 崩溃</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <comment>a leader</comment>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>There are no active faults.</source>
-        <translation>当前没有故障。</translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>全部恢复</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n fault(s)</source>
-        <translation>
-            <numerusform>%n 个故障</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Test a program</source>
-        <translation>测试程序</translation>
-    </message>
-    <message>
-        <source>Test %1</source>
-        <translation>测试 %1</translation>
-    </message>
-    <message>
-        <source>not connected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>Commit the next write, then drop the response</source>
-        <translation>提交下一次写入，然后丢弃响应</translation>
-    </message>
-    <message>
-        <source>The client&apos;s next write will be committed, and its response will be dropped. To cancel, break its connection.</source>
-        <translation>该客户端的下一次写入将被提交，其响应将被丢弃。断开其连接即可取消。</translation>
-    </message>
-    <message>
-        <source>Drop next write response</source>
-        <translation>丢弃下一次写入的响应</translation>
-    </message>
-    <message>
-        <source>Cut off from server %1</source>
-        <translation>切断与服务器 %1 的连接</translation>
-    </message>
-    <message>
-        <source>server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>on server %1</source>
-        <translation>在服务器 %1 上</translation>
-    </message>
-</context>
-<context>
     <name>ClientZnodeSource</name>
     <message>
         <source>Znode</source>
@@ -6566,34 +6480,13 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>⚠ %1: %2</source>
         <translation>⚠ %1：%2</translation>
     </message>
-</context>
-<context>
-    <name>DebugPage</name>
     <message>
-        <source>Sessions</source>
-        <translation>会话</translation>
+        <source>Gzip</source>
+        <translation>Gzip</translation>
     </message>
     <message>
-        <source>No session is open. Connect your program to the address above. Each session appears here with its ephemeral znodes and watches.</source>
-        <translation>当前没有会话。将程序连接到上面的地址后，这里会列出每个会话及其临时节点和 Watch。</translation>
-    </message>
-    <message>
-        <source>Sessions (ephemeral znodes and watches inferred)</source>
-        <translation>会话（临时节点和 Watch 由推断得出）</translation>
-    </message>
-    <message>
-        <source>No session is open at this point in the recording.</source>
-        <translation>录制文件的这一时刻没有打开的会话。</translation>
-    </message>
-    <message>
-        <source>No programs connected</source>
-        <translation>没有已连接的程序</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>已连接 %n 个程序</numerusform>
-        </translation>
+        <source>The data is not compressed with gzip, or its content exceeds 16 MiB.</source>
+        <translation>数据不是 gzip 格式，或其内容超过 16 MiB。</translation>
     </message>
 </context>
 <context>
@@ -6643,10 +6536,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>最近 24 小时</translation>
     </message>
     <message>
-        <source>Time, session ID, zxid or path</source>
-        <translation>时间、会话 ID、zxid 或路径</translation>
-    </message>
-    <message>
         <source>Search</source>
         <translation>搜索</translation>
     </message>
@@ -6681,6 +6570,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Start three ZAB servers</source>
         <translation>启动三台 ZAB 服务器</translation>
+    </message>
+    <message>
+        <source>Time, process, session ID, zxid or path</source>
+        <translation>时间、进程、会话 ID、zxid 或路径</translation>
     </message>
 </context>
 <context>
@@ -6904,6 +6797,177 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Keep editing</source>
         <translation>继续编辑</translation>
+    </message>
+</context>
+<context>
+    <name>DisruptionText</name>
+    <message>
+        <source>%1 was disconnected while it held %2</source>
+        <translation>%1 在持有 %2 时断开了连接</translation>
+    </message>
+    <message>
+        <source>%1 took over %2 from %3</source>
+        <translation>%1 从 %3 接手了 %2</translation>
+    </message>
+    <message>
+        <source>%1 lost %2, and got it back</source>
+        <translation>%1 失去了 %2，随后又重新获得</translation>
+    </message>
+    <message>
+        <source>The registration %1 of %2 vanished</source>
+        <translation>%2 的注册 %1 消失了</translation>
+    </message>
+    <message>
+        <source>%1 lost %2</source>
+        <translation>%1 失去了 %2</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection when server %2 exited.</source>
+        <translation>服务器 %2 退出时，%1 失去了连接。</translation>
+    </message>
+    <message>
+        <source>Server %2 closed the connection of %1 (%3).</source>
+        <translation>服务器 %2 关闭了 %1 的连接（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 gave up on server %2, and moved to another connection.</source>
+        <translation>%1 放弃了服务器 %2，改用另一个连接。</translation>
+    </message>
+    <message>
+        <source>Server %2 closed the connection of %1, on which nothing had arrived.</source>
+        <translation>服务器 %2 在 %1 的连接上一直没有收到数据，于是将其关闭。</translation>
+    </message>
+    <message>
+        <source>The connection of %1 to server %2 was closed by the client or the network.</source>
+        <translation>%1 与服务器 %2 的连接被客户端或网络关闭。</translation>
+    </message>
+    <message>
+        <source>The session of %1 expired.</source>
+        <translation>%1 的会话已过期。</translation>
+    </message>
+    <message>
+        <source>%1 deleted the znode of %2.</source>
+        <translation>%1 删除了 %2 的 znode。</translation>
+    </message>
+    <message>
+        <source>It resumed its session, and kept the znode.</source>
+        <translation>它恢复了会话，并保住了该 znode。</translation>
+    </message>
+    <message>
+        <source>It closed its session after it had reconnected.</source>
+        <translation>它重新连接后关闭了会话。</translation>
+    </message>
+    <message>
+        <source>%1 closed its session.</source>
+        <translation>%1 关闭了会话。</translation>
+    </message>
+    <message>
+        <source>It deleted its own znode after it had reconnected.</source>
+        <translation>它重新连接后删除了自己的 znode。</translation>
+    </message>
+    <message>
+        <source>%1 deleted its own znode.</source>
+        <translation>%1 删除了自己的 znode。</translation>
+    </message>
+    <message>
+        <source>%1 deleted its own znode and closed its session, as a process does when it is stopped.</source>
+        <translation>%1 删除了自己的 znode 并关闭了会话，进程被停止时通常如此。</translation>
+    </message>
+    <message>
+        <source>%1 has not learned of that, so both may be acting as the holder.</source>
+        <translation>%1 尚不知情，因此两者可能都在以持有者身份行事。</translation>
+    </message>
+    <message>
+        <source>Both may have acted as the holder for up to %1.</source>
+        <translation>两者可能同时以持有者身份行事，最长 %1。</translation>
+    </message>
+    <message>
+        <source>%1 had already disconnected when the lock passed to it.</source>
+        <translation>锁转给 %1 时，它已经断开了连接。</translation>
+    </message>
+    <message>
+        <source>The records show no time in which both %1 and %2 could take themselves for the holder.</source>
+        <translation>记录中没有 %1 和 %2 同时可能自认为是持有者的时段。</translation>
+    </message>
+    <message>
+        <source>%1 did not return, so it had probably exited. Otherwise, both %1 and %2 may have acted as the holder from %3 on.</source>
+        <translation>%1 没有再回来，很可能已经退出。否则，从 %3 起，%1 和 %2 可能都在以持有者身份行事。</translation>
+    </message>
+    <message>
+        <source>That time is shorter if %1 stops working as soon as it loses its connection.</source>
+        <translation>如果 %1 一失去连接就停止工作，这段时间会更短。</translation>
+    </message>
+    <message>
+        <source>Nothing shows that %1 has learned of the loss, so both %1 and %2 may have acted as the holder from %3 on.</source>
+        <translation>没有迹象表明 %1 已得知此事，因此从 %3 起，%1 和 %2 可能都在以持有者身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 could not know of the loss until %2.</source>
+        <translation>%1 直到 %2 才可能得知此事。</translation>
+    </message>
+    <message>
+        <source>%1 had exited by %2, when its program was started again.</source>
+        <translation>%1 的程序于 %2 再次启动，此时它已退出。</translation>
+    </message>
+    <message>
+        <source>Both %1 and %2 may have acted as the holder for up to %3.</source>
+        <translation>%1 和 %2 可能同时以持有者身份行事，最长 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 gave up %3 by deleting its znode.</source>
+        <translation>%1，%2 删除自己的 znode，放弃了 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 lost %3, because %4 deleted its znode.</source>
+        <translation>%1，%4 删除了 %2 的 znode，使其失去了 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 lost %3 by closing its session.</source>
+        <translation>%1，%2 关闭会话，失去了 %3。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 lost %3 with its expired session.</source>
+        <translation>%1，%2 因会话过期而失去了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 was the leader of %2.</source>
+        <translation>%1 是 %2 的 Leader。</translation>
+    </message>
+    <message>
+        <source>%1 held the lock %2.</source>
+        <translation>%1 持有锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 had the ephemeral znode %2.</source>
+        <translation>%1 拥有临时 znode %2。</translation>
+    </message>
+    <message>
+        <source>At %1, it was disconnected.</source>
+        <translation>它在 %1 断开了连接。</translation>
+    </message>
+    <message>
+        <source>It resumed its session at %1.</source>
+        <translation>它在 %1 恢复了会话。</translation>
+    </message>
+    <message>
+        <source>%1 took it over at %2.</source>
+        <translation>%1 在 %2 接手。</translation>
+    </message>
+    <message>
+        <source>It got it back at %1.</source>
+        <translation>它在 %1 重新获得。</translation>
+    </message>
+    <message>
+        <source>%1 closed its session at %2.</source>
+        <translation>%1 在 %2 关闭了会话。</translation>
+    </message>
+    <message>
+        <source>%1 also lost at least %2 other znodes, including %3.</source>
+        <translation>%1 还失去了至少 %2 个其他 znode，包括 %3。</translation>
+    </message>
+    <message>
+        <source>%1 also lost %2.</source>
+        <translation>%1 还失去了 %2。</translation>
     </message>
 </context>
 <context>
@@ -8762,6 +8826,112 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     </message>
 </context>
 <context>
+    <name>FaultMenu</name>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>The client&apos;s next write will be committed, and its response will be dropped. To cancel, break its connection.</source>
+        <translation>该客户端的下一次写入将被提交，其响应将被丢弃。断开其连接即可取消。</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>The name is used in commands, so it can contain only a-z, A-Z, 0-9, _ and -.</source>
+        <translation>该名称用于命令中，只能包含 a-z、A-Z、0-9、_ 和 -。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>an action and its effect</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>This client has no session.</source>
+        <translation>此客户端当前没有会话。</translation>
+    </message>
+    <message>
+        <source>Select a program first.</source>
+        <translation>请先选择一个程序。</translation>
+    </message>
+    <message>
+        <source>This client is not connected.</source>
+        <translation>此客户端未连接。</translation>
+    </message>
+    <message>
+        <source>Commands cannot refer to this client by a name. Rename it first.</source>
+        <translation>命令无法通过名称指代此客户端，请先为它改名。</translation>
+    </message>
+    <message>
+        <source>Break connection</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>will reconnect</source>
+        <translation>将自动重连</translation>
+    </message>
+    <message>
+        <source>Commit the next write, then drop the response</source>
+        <translation>提交下一次写入，然后丢弃响应</translation>
+    </message>
+    <message>
+        <source>Cut off from server %1</source>
+        <translation>切断与服务器 %1 的连接</translation>
+    </message>
+    <message>
+        <source>This client is isolated from all servers.</source>
+        <translation>此客户端已与所有服务器隔离。</translation>
+    </message>
+    <message>
+        <source>Rename...</source>
+        <translation>重命名...</translation>
+    </message>
+    <message>
+        <source>Only connected external clients can be renamed.</source>
+        <translation>只能重命名已连接的外部客户端。</translation>
+    </message>
+    <message>
+        <source>Close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>Only the client that opened the session can close it.</source>
+        <translation>此会话只能由创建它的客户端关闭。</translation>
+    </message>
+    <message>
+        <source>Inject a fault into %1</source>
+        <translation>向 %1 注入故障</translation>
+    </message>
+    <message>
+        <source>Inject a fault</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>Crash leader</source>
+        <translation>让 Leader 崩溃</translation>
+    </message>
+    <message>
+        <source>server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>There is no leader.</source>
+        <translation>当前没有 Leader。</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>当前没有故障。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Clear %n fault(s)</source>
+        <translation>
+            <numerusform>清除 %n 个故障</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FaultPalette</name>
     <message>
         <source>Nodes</source>
@@ -10171,6 +10341,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>The last recorded change of %1:</source>
         <translation>%1 最后一次被记录的变更：</translation>
     </message>
+    <message>
+        <source>These are the last %1 of %2 related incidents.</source>
+        <translation>相关的异常事件共 %2 个，这里是最后 %1 个。</translation>
+    </message>
 </context>
 <context>
     <name>HistoryList</name>
@@ -10360,6 +10534,15 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>line %1</source>
         <translation>第 %1 行</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a program and its label</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 (%2, PID %3)</source>
+        <translation>%1（%2，PID %3）</translation>
     </message>
 </context>
 <context>
@@ -11390,6 +11573,45 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>Too few voters could reach each other to form a quorum.</source>
         <translation>能互相通信的投票节点太少，无法形成多数派。</translation>
     </message>
+    <message>
+        <source>Handover</source>
+        <translation>易主</translation>
+    </message>
+    <message>
+        <source>Znode lost</source>
+        <translation>znode 丢失</translation>
+    </message>
+    <message>
+        <source>Disconnected</source>
+        <translation>连接断开</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The incident has %n more such event(s).</source>
+        <translation>
+            <numerusform>该异常事件中还有 %n 次类似情况。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It disconnected %1.</source>
+        <translation>%1 因此断开了连接。</translation>
+    </message>
+    <message>
+        <source>It disconnected more than %1 clients, including %2.</source>
+        <translation>超过 %1 个客户端因此断开了连接，包括 %2。</translation>
+    </message>
+    <message>
+        <source>It disconnected %1 clients, including %2.</source>
+        <translation>%1 个客户端因此断开了连接，包括 %2。</translation>
+    </message>
+    <message>
+        <source>%1 lost its place in the queue for %2</source>
+        <translation>%1 失去了在 %2 队列中的位置</translation>
+    </message>
 </context>
 <context>
     <name>IncidentsPage</name>
@@ -12335,49 +12557,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>LockStatusBar</name>
-    <message>
-        <source>Show lock</source>
-        <translation>查看锁</translation>
-    </message>
-    <message>
-        <source>Lock %1 is not held.</source>
-        <translation>当前没有客户端持有锁 %1。</translation>
-    </message>
-    <message>
-        <source>%1 holds lock %2.</source>
-        <translation>%1 持有锁 %2。</translation>
-    </message>
-    <message>
-        <source>%1 holds lock %2. The lock&apos;s znode contains %3.</source>
-        <comment>client, lock path, description of the data</comment>
-        <translation>%1 持有锁 %2，锁节点的数据为%3。</translation>
-    </message>
-    <message>
-        <source>%1 lost the lock earlier. %2</source>
-        <comment>client name, explanation</comment>
-        <translation>此前 %1 失去了该锁。%2</translation>
-    </message>
-    <message>
-        <source>Lock %1 is not held (%2).</source>
-        <translation>锁 %1 无人持有（%2）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n client(s) share lock %1.</source>
-        <translation>
-            <numerusform>%n 个客户端共享锁 %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 share lock %2.</source>
-        <translation>%1 共享锁 %2。</translation>
-    </message>
-    <message>
-        <source>No server is running, so the holder of lock %1 is unknown.</source>
-        <translation>没有服务器在运行，因此锁 %1 的持有者未知。</translation>
-    </message>
-</context>
-<context>
     <name>LockText</name>
     <message>
         <source>It disconnected at %1 and has probably exited.</source>
@@ -12386,10 +12565,6 @@ token (czxid) %4</source>
     <message>
         <source>It has not been notified and may still be working.</source>
         <translation>该客户端尚未收到通知，可能仍在工作。</translation>
-    </message>
-    <message>
-        <source>It may still be working, unaware of the expiry.</source>
-        <translation>该客户端可能尚未察觉会话已过期，仍在继续工作。</translation>
     </message>
     <message>
         <source>It may have kept working until %1.</source>
@@ -16996,6 +17171,152 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>ProgramLanes</name>
+    <message>
+        <source>ZooKeeper</source>
+        <translation>ZooKeeper</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无 Leader</translation>
+    </message>
+    <message>
+        <source>server %1 leads</source>
+        <translation>服务器 %1 是 Leader</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n session(s)</source>
+        <translation>
+            <numerusform>%n 个会话</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no session</source>
+        <translation>没有会话</translation>
+    </message>
+    <message>
+        <source>PID %1 · %2</source>
+        <translation>PID %1 · %2</translation>
+    </message>
+    <message>
+        <source>on server %1</source>
+        <translation>在服务器 %1 上</translation>
+    </message>
+    <message>
+        <source>new session, on server %1</source>
+        <translation>新会话，在服务器 %1 上</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>网络中断</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n more not shown)</source>
+        <translation>
+            <numerusform>%1（另有 %n 个未显示）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>owns %1</source>
+        <translation>拥有 %1</translation>
+    </message>
+    <message>
+        <source>owns a znode</source>
+        <translation>拥有 znode</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>holds %1</source>
+        <translation>持有 %1</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>持有</translation>
+    </message>
+    <message>
+        <source>may still act as the holder</source>
+        <translation>可能仍以持有者身份行事</translation>
+    </message>
+    <message>
+        <source>unaware</source>
+        <translation>不知情</translation>
+    </message>
+</context>
+<context>
+    <name>ProgramsPage</name>
+    <message>
+        <source>Open the incident</source>
+        <translation>打开异常事件</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>程序</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>Watch</translation>
+    </message>
+    <message>
+        <source>Paths are below %1</source>
+        <translation>路径均在 %1 之下</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more process(es) are not shown. Search for a label, a name or a PID to see one.</source>
+        <translation>
+            <numerusform>另有 %n 个进程未显示。搜索标号、名称或 PID 即可查看。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No session is open at this point in the recording.</source>
+        <translation>录制文件的这一时刻没有打开的会话。</translation>
+    </message>
+    <message>
+        <source>No session is open. Connect your program to the address above. Each process gets a lane here, with its connections and its locks.</source>
+        <translation>没有打开的会话。请把程序连接到上方的地址。每个进程在这里都有一条泳道，显示其连接和锁。</translation>
+    </message>
+    <message>
+        <source>%1 · %2. %3</source>
+        <comment>time, title and summary</comment>
+        <translation>%1 · %2。%3</translation>
+    </message>
+    <message>
+        <source>%1 · %2.</source>
+        <comment>time and title</comment>
+        <translation>%1 · %2。</translation>
+    </message>
+    <message>
+        <source>Watches (%1)</source>
+        <translation>Watch（%1）</translation>
+    </message>
+</context>
+<context>
     <name>ProposalController</name>
     <message>
         <source>No proposer is running.</source>
@@ -17645,14 +17966,6 @@ token (czxid) %4</source>
     <message>
         <source>Reads that set no watch may not have been recorded.</source>
         <translation>未设置 Watch 的读请求可能没有被记录。</translation>
-    </message>
-    <message>
-        <source>All reads are being recorded.</source>
-        <translation>正在记录所有读请求。</translation>
-    </message>
-    <message>
-        <source>Reads that set no watch are not being recorded.</source>
-        <translation>当前不记录未设置 Watch 的读请求。</translation>
     </message>
 </context>
 <context>
@@ -18863,6 +19176,10 @@ token (czxid) %4</source>
         <source>Latency</source>
         <translation>延迟</translation>
     </message>
+    <message>
+        <source>%1, session %2</source>
+        <translation>%1，会话 %2</translation>
+    </message>
 </context>
 <context>
     <name>RequestText</name>
@@ -18970,6 +19287,10 @@ token (czxid) %4</source>
         <source>It responded with %1 bytes, and the client closed the connection.</source>
         <translation>它返回了 %1 字节的响应，随后客户端关闭了连接。</translation>
     </message>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
 </context>
 <context>
     <name>RequestView</name>
@@ -19006,12 +19327,12 @@ token (czxid) %4</source>
         <translation>活动</translation>
     </message>
     <message>
-        <source>Activity since %1</source>
-        <translation>自 %1 以来的活动</translation>
-    </message>
-    <message>
         <source>No matching requests from %1 to this point. Earlier history was not searched. To search it, use the command quorumscope history requests.</source>
         <translation>从 %1 到此处没有匹配的请求。未搜索更早的历史。如需搜索，请使用 quorumscope history requests 命令。</translation>
+    </message>
+    <message>
+        <source>No requests since %1.</source>
+        <translation>自 %1 起没有请求。</translation>
     </message>
 </context>
 <context>
@@ -20177,39 +20498,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SessionModel</name>
-    <message>
-        <source>none</source>
-        <comment>a session without a connection</comment>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>delayed</source>
-        <comment>a client</comment>
-        <translation>有延迟</translation>
-    </message>
-    <message>
-        <source>%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.</source>
-        <translation>%1，超时时间为 %2 ms。超时后，Leader 会在下一个 tick 判定会话过期。</translation>
-    </message>
-    <message>
-        <source>%1: the session has expired. No server can notify the client while it is isolated.</source>
-        <translation>%1：会话已过期。客户端处于隔离状态时，服务器无法通知它。</translation>
-    </message>
-    <message>
-        <source>%1 ×%2</source>
-        <translation>%1 ×%2</translation>
-    </message>
-    <message>
-        <source>server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>PID %1</source>
-        <translation>PID %1</translation>
-    </message>
-</context>
-<context>
     <name>SessionRow</name>
     <message>
         <source>Client</source>
@@ -20227,18 +20515,6 @@ token (czxid) %4</source>
     <message>
         <source>Ephemerals</source>
         <translation>临时节点</translation>
-    </message>
-    <message>
-        <source>Watches</source>
-        <translation>Watch</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Process</source>
-        <translation>进程</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -20276,45 +20552,6 @@ token (czxid) %4</source>
     <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
-    </message>
-</context>
-<context>
-    <name>SessionView</name>
-    <message>
-        <source>The name is used in commands, so it can contain only a-z, A-Z, 0-9, _ and -.</source>
-        <translation>该名称用于命令中，只能包含 a-z、A-Z、0-9、_ 和 -。</translation>
-    </message>
-    <message>
-        <source>&amp;Rename</source>
-        <translation>重命名(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Break connection</source>
-        <translation>断开连接(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Close session</source>
-        <translation>关闭会话(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Expire session</source>
-        <translation>使会话过期(&amp;E)</translation>
-    </message>
-    <message>
-        <source>The client keeps this name after a restart.</source>
-        <translation>客户端重启后仍保留此名称。</translation>
-    </message>
-    <message>
-        <source>Only connected external clients can be renamed.</source>
-        <translation>只能重命名已连接的外部客户端。</translation>
-    </message>
-    <message>
-        <source>This session has no connected client.</source>
-        <translation>此会话没有已连接的客户端。</translation>
-    </message>
-    <message>
-        <source>Only the client that opened the session can close it.</source>
-        <translation>此会话只能由创建它的客户端关闭。</translation>
     </message>
 </context>
 <context>
@@ -20686,6 +20923,14 @@ token (czxid) %4</source>
     <message>
         <source>Open the cluster &quot;%1&quot;</source>
         <translation>打开集群“%1”</translation>
+    </message>
+    <message>
+        <source>Debug the simulation</source>
+        <translation>调试模拟</translation>
+    </message>
+    <message>
+        <source>Quorumscope cannot debug the ensemble at %1, because it records only the servers that it runs. To learn what happened there, open the logs of its servers.</source>
+        <translation>Quorumscope 只记录自己运行的服务器，因此无法调试 %1 上的集群。要了解那里发生了什么，请打开其服务器的日志。</translation>
     </message>
 </context>
 <context>
@@ -26400,6 +26645,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Read-only: the data is not UTF-8, or has characters or mixed line endings that the text editor cannot preserve. Select Hex to edit the data.</source>
         <translation>只读：数据不是 UTF-8，或含有文本编辑器无法保留的字符或混用的换行符。请选择十六进制来编辑数据。</translation>
+    </message>
+    <message>
+        <source>Read-only: this is the decompressed data. Select Hex to edit the bytes.</source>
+        <translation>只读：这是解压后的数据。选择“十六进制”可编辑字节。</translation>
     </message>
 </context>
 <context>

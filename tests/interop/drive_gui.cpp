@@ -7,8 +7,8 @@
 //   @width PIXELS        resizes the window, which is otherwise as small as the screen of a test
 //   @close               closes the window, as the user would
 //   @show                prints the visible text as one line of JSON, keyed by object name
-// Any other line is the label of a button on the Debug tab, which is clicked. The program exits at the end of the
-// input.
+// Any other line is the beginning of an item in the Debug tab's menu of faults, which is selected. The program exits at
+// the end of the input.
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
@@ -50,17 +50,17 @@ MainWindow& mainWindow() {
     qFatal("no window is open");
 }
 
-QAbstractButton* findEnabledButton(const QString& label) {
-    for (auto* each : mainWindow().findChild<QWidget*>(u"debugPage"_s)->findChildren<QAbstractButton*>())
-        if (each->isEnabled() && each->text() == label) return each;
+QAction* findEnabledFault(const QString& label) {
+    for (QAction* each : test::child<QToolButton>(mainWindow(), "injectFault").menu()->actions())
+        if (each->isEnabled() && each->text().startsWith(label)) return each;
     return nullptr;
 }
 
 void press(const QString& label) {
     test::openDebugPage(mainWindow(), "showPrograms");
-    if (!test::eventually([&] { return findEnabledButton(label) != nullptr; }))
-        qFatal("no enabled button is labeled: %s", qPrintable(label));
-    QTest::mouseClick(findEnabledButton(label), Qt::LeftButton);
+    if (!test::eventually([&] { return findEnabledFault(label) != nullptr; }))
+        qFatal("no enabled fault is labeled: %s", qPrintable(label));
+    findEnabledFault(label)->trigger();
 }
 
 void click(const QString& name) {
@@ -125,6 +125,8 @@ void show() {
         const QVariant text = each->property(each->property("plainText").isValid() ? "plainText" : "text");
         if (view && view->model()) out.insert(each->objectName(), rowsOf(*view->model()));
         if (const auto* canvas = qobject_cast<const RecipeCanvas*>(each)) addRecipeScene(canvas->scene(), out);
+        if (each->inherits("qs::ui::Lanes"))
+            out.insert(each->objectName(), QJsonArray::fromStringList(each->accessibleDescription().split(u'\n')));
         if (text.isValid()) out.insert(each->objectName(), text.toString());
     }
     std::puts(QJsonDocument(out).toJson(QJsonDocument::Compact).constData());

@@ -82,7 +82,7 @@ class Witnesses:
                 expected = []
                 for buttons, event in (("", "session-1"), ("Break connection\n", "back-1"),
                                       ("Cut off from server {0}\n", "back-2"),
-                                      ("Heal all\nDelay messages\n", "late"),
+                                      ("@click faultHeal\nDelay messages\n", "late"),
                                       ("Expire session\n", "session-2")):
                     if "{0}" in buttons:
                         buttons = buttons.format(require(self.node, "the client is connected to exactly one server"))

@@ -17,6 +17,9 @@ from window import Window
 from kazoo.exceptions import KazooException, LockTimeout, NodeExistsError
 from kazoo.version import __version__ as kazoo_version
 
+# The sessions of this process, which is the first one to connect.
+FIRST, SECOND, THIRD = (f"A · {OWN_NAME}{suffix}" for suffix in ("", "-2", "-3"))
+
 
 class Case(unittest.TestCase):
     """A window with a simulator."""
@@ -31,7 +34,7 @@ class Case(unittest.TestCase):
         self.window = Window(self, Cluster(self.folder).environment, "--servers", "3", "--port", str(port))
 
     def client(self):
-        """Returns a new client. The clients are called test_programs.py, test_programs.py-2 and so on."""
+        """Returns a new client. The clients are called FIRST, SECOND and THIRD."""
         zk = client(self.hosts)
         self.addCleanup(stop, zk)
         return zk
@@ -63,18 +66,16 @@ class Locks(Case):
         self.window.has("recipeArrows", 2)
         first.release()
         if tuple(map(int, kazoo_version.split(".")[:2])) >= (2, 9):  # The reader no longer waits for a later writer.
-            self.window.has("recipeCards", [f'{OWN_NAME}-2|data "reader"|holds a read lock', f'{OWN_NAME}-3|data "second"|waiting'])
+            self.window.has("recipeCards", [f'{SECOND}|data "reader"|holds a read lock', f'{THIRD}|data "second"|waiting'])
             require(lambda: reader.is_acquired, "the reader acquires the lock")
             return
-        self.window.has("recipeCards", [f'{OWN_NAME}-2|data "reader"|deadlocked', f'{OWN_NAME}-3|data "second"|deadlocked'])
-        self.assertEqual(self.window.shown["recipeHeading"], f"/table: deadlock: {OWN_NAME}-2 and {OWN_NAME}-3 wait for each other")
+        self.window.has("recipeCards", [f'{SECOND}|data "reader"|deadlocked', f'{THIRD}|data "second"|deadlocked'])
+        self.assertEqual(self.window.shown["recipeHeading"], f"/table: deadlock: {SECOND} and {THIRD} wait for each other")
         self.assertEqual(self.window.shown["recipeArrows"], 2)
-        self.window.send("@tab debug", "@click showPrograms")
-        self.window.shows("lockWords", "Lock /table is not held (deadlock")
         self.assertEqual([reader.is_acquired, second.is_acquired], [False, False])
         second.cancel()
         require(lambda: reader.is_acquired, "the reader acquires the lock")
-        self.window.shows("lockWords", f"{OWN_NAME}-2 holds lock /table")
+        self.window.has("recipeCards", [f'{SECOND}|data "reader"|holds a read lock'])
 
     def test_watch_of_abandoned_attempt_is_no_deadlock(self):
         zk = self.client()
@@ -84,7 +85,7 @@ class Locks(Case):
         require(lambda: len(zk.get_children("/table")) == 2, "the writer is queued")
         self.assertRaises(LockTimeout, zk.ReadLock("/table").acquire, timeout=1)
         self.open_recipe("lock")
-        self.window.has("recipeCards", [f'{OWN_NAME}|data "reader"|holds a read lock', f'{OWN_NAME}-2|data "writer"|waiting'])
+        self.window.has("recipeCards", [f'{FIRST}|data "reader"|holds a read lock', f'{SECOND}|data "writer"|waiting'])
 
     def test_reader_waits_for_writer_of_same_session(self):
         zk = self.client()
@@ -94,7 +95,7 @@ class Locks(Case):
         reader = zk.ReadLock("/table", "reader")
         self.acquire_in_background(reader)
         self.open_recipe("lock")
-        self.window.has("recipeCards", [f'{OWN_NAME}|data "writer"|holds the lock', f'{OWN_NAME}|data "reader"|waiting'])
+        self.window.has("recipeCards", [f'{FIRST}|data "writer"|holds the lock', f'{FIRST}|data "reader"|waiting'])
         self.assertFalse(reader.is_acquired)
 
     def test_curator_semaphore(self):
@@ -113,14 +114,15 @@ class Locks(Case):
         require(lambda: len(zk.get_children("/mutex/leases")) == 2, "the second client has created its lease")
         self.open_recipe("lock")
         self.window.has("recipeArrows", 1)
-        self.assertRegex("\n".join(self.window.shown["recipeCards"]), r"^SemaphoreHolder\|.*\|holds the lock\nSemaphoreHolder-2\|.*\|waiting$")
+        self.assertRegex("\n".join(self.window.shown["recipeCards"]), r"^B · SemaphoreHolder\|.*\|holds the lock\nC · SemaphoreHolder-2\|.*\|waiting$")
         self.assertRegex(self.window.shown["recipeHeading"], "^/mutex: a semaphore")
         self.window.send("@tab debug", "@click showPrograms")
-        self.window.shows("lockWords", "SemaphoreHolder holds lock /mutex.")
+        self.window.shows("programLanes", "waits for /mutex")
+        self.assertEqual([lane[0] for lane in self.window.shown["programLanes"] if "holds /mutex" in lane], ["B"])
         self.assertEqual(select.select([second.stdout], [], [], 0)[0], [])
         print(file=first.stdin, flush=True)
         self.assertEqual(second.stdout.readline(), "acquired\n")
-        self.window.shows("lockWords", "SemaphoreHolder-2 holds lock /mutex.")
+        require(lambda: "holds /mutex" in self.window.read()["programLanes"][2], "the lane of C shows the lock")
 
     def test_kazoo_semaphore(self):
         semaphores = [self.client().Semaphore("/pool", name, max_leases=2) for name in ("a", "b", "c")]
@@ -132,8 +134,6 @@ class Locks(Case):
         self.window.has("recipeArrows", 1)
         self.assertEqual([card.split("|")[2] for card in self.window.shown["recipeCards"]],
                          ["holds the lock" if each.is_acquired else "waiting" for each in semaphores])
-        self.window.send("@tab debug", "@click showPrograms")
-        self.window.shows("lockWords", f"{OWN_NAME} and {OWN_NAME}-2 share lock /pool.")
 
     def test_client_that_watches_another_library_is_waiting(self):
         zk = self.client()
@@ -141,13 +141,11 @@ class Locks(Case):
         lock = self.client().Lock("/shared", extra_lock_patterns=["-lock-"])
         self.acquire_in_background(lock)
         self.open_recipe("lock")
-        self.window.has("recipeCards", [f"{OWN_NAME}||holds the lock", f"{OWN_NAME}-2||waiting"])
+        self.window.has("recipeCards", [f"{FIRST}||holds the lock", f"{SECOND}||waiting"])
         self.assertNotIn("not mutually exclusive", self.window.shown["recipeHeading"])
-        self.window.send("@tab debug", "@click showPrograms")
-        self.window.shows("lockWords", f"{OWN_NAME} holds lock /shared")
         self.assertFalse(lock.is_acquired)
         zk.delete(held)
-        self.window.shows("lockWords", f"{OWN_NAME}-2 holds lock /shared")
+        self.window.has("recipeCards", [f"{SECOND}||holds the lock"])
 
     def test_service_that_registers_again_is_no_lock(self):
         zk, old, new = self.client(), self.client(), self.client()
@@ -162,7 +160,7 @@ class Locks(Case):
         self.open_recipe("registry")
         self.window.shows("recipeCards", "last||registered")
         self.open_recipe("lock")
-        self.window.has("recipeCards", [f"{OWN_NAME}||holds the lock"])
+        self.window.has("recipeCards", [f"{FIRST}||holds the lock"])
         lock.release()
         self.window.has("recipeCards", [])
 
@@ -171,7 +169,7 @@ class Locks(Case):
             self.client().create("/shared/read-", ephemeral=True, sequence=True, makepath=True)
         self.open_recipe("lock")
         self.window.send("@path /shared")
-        self.window.has("recipeCards", [f"{OWN_NAME}||holds the lock", f"{OWN_NAME}-2||unknown"])
+        self.window.has("recipeCards", [f"{FIRST}||holds the lock", f"{SECOND}||unknown"])
 
 
 class RegistriesAndElections(Case):
@@ -191,23 +189,23 @@ class RegistriesAndElections(Case):
         second.create("/jobs/worker1", ephemeral=True, sequence=True)
         second.exists(holder, watch=lambda _: None)
         self.open_recipe("lock")
-        self.window.has("recipeCards", [f"{OWN_NAME}||holds the lock", f"{OWN_NAME}-2||waiting"])
+        self.window.has("recipeCards", [f"{FIRST}||holds the lock", f"{SECOND}||waiting"])
 
     def test_election_through_one_znode(self):
         first, second = self.client(), self.client()
         first.create("/app/active", b"one", ephemeral=True, makepath=True)
         self.assertRaises(NodeExistsError, second.create, "/app/active", b"two", ephemeral=True)
         self.open_recipe("election")
-        self.window.has("recipeCards", [f'{OWN_NAME}|data "one"|assumed leader', f"{OWN_NAME}-2||tried to create it"])
+        self.window.has("recipeCards", [f'{FIRST}|data "one"|assumed leader', f"{SECOND}||tried to create it"])
         second.exists("/app/active", watch=lambda _: None)
-        self.window.has("recipeCards", [f'{OWN_NAME}|data "one"|assumed leader', f"{OWN_NAME}-2||waiting"])
+        self.window.has("recipeCards", [f'{FIRST}|data "one"|assumed leader', f"{SECOND}||waiting"])
         first.delete("/app/active")
         second.create("/app/active", b"two", ephemeral=True)
-        self.window.has("recipeCards", [f'{OWN_NAME}-2|data "two"|assumed leader'])
-        self.assertRegex(self.window.shown["recipeHeading"], f"^/app/active: {OWN_NAME} owned the znode until")
+        self.window.has("recipeCards", [f'{SECOND}|data "two"|assumed leader'])
+        self.assertRegex(self.window.shown["recipeHeading"], f"^/app/active: {FIRST} owned the znode until")
         second.delete("/app/active")
         first.create("/app/active", b"one", ephemeral=True)
-        self.window.has("recipeCards", [f'{OWN_NAME}|data "one"|assumed leader'])
+        self.window.has("recipeCards", [f'{FIRST}|data "one"|assumed leader'])
         # A service that is restarted looks the same.
         self.open_recipe("registry")
         self.window.has("recipeCards", ["active||registered"])
@@ -235,12 +233,12 @@ class ReadsInSimulator(Case, Reads):
         for zk in first, second:
             zk.get("/settings", watch=lambda _: None)
         self.open_recipe("config")
-        self.window.has("recipeCards", ["v1||cached by 2 clients", f"{OWN_NAME}||up to date", f"{OWN_NAME}-2||up to date"])
+        self.window.has("recipeCards", ["v1||cached by 2 clients", f"{FIRST}||up to date", f"{SECOND}||up to date"])
 
     def test_reads_without_a_watch_count(self):
         self.write_and_read()
         self.window.has("recipeCards", ["v1||cached by 1 client", "v2||read, then replaced", "v3||cached by 1 client",
-                                        f"{OWN_NAME}||up to date", f"{OWN_NAME}-3||still has v1"])
+                                        f"{FIRST}||up to date", f"{THIRD}||still has v1"])
 
 
 class ReadsInLocalCluster(Case, Reads):
@@ -254,7 +252,7 @@ class ReadsInLocalCluster(Case, Reads):
     def test_reads_that_were_not_recorded_are_unknown(self):
         self.write_and_read()
         self.window.has("recipeCards", ["v1||read, then replaced", "v2||no read recorded", "v3||cached by 1 client",
-                                        f"{OWN_NAME}||up to date", f"{OWN_NAME}-3||value unknown"])
+                                        f"{FIRST}||up to date", f"{THIRD}||value unknown"])
 
 
 class Debug(Case):
@@ -275,15 +273,18 @@ class Debug(Case):
     def test_fault_buttons_leave_program_that_has_ended(self):
         self.window.send("@tab debug", "@click showPrograms")
         first = self.client()
-        self.window.has("testedClient", f"Test {OWN_NAME}")
-        self.client()
-        first.stop()
-        self.window.has("testedClient", f"Test {OWN_NAME}-2")
+        self.window.has("injectFault", "Inject a fault into A")
+        script = "import sys, kazoo.client; kazoo.client.KazooClient(sys.argv[1]).start(30); print(flush=True); input()"
+        with subprocess.Popen([sys.executable, "-c", script, self.hosts], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as second:
+            second.stdout.readline()
+            first.stop()
+            self.window.has("injectFault", "Inject a fault into B")
+            second.communicate(b"\n")
 
     def test_external_client_leaves_speed_alone(self):
         self.window.send("@tab debug", "@click showPrograms")
         self.client()
-        self.window.has("testedClient", f"Test {OWN_NAME}")
+        self.window.has("injectFault", "Inject a fault into A")
         self.window.has("speed", "Auto")
 
 

@@ -60,9 +60,10 @@ public:
     void remove(const std::string& path) { apply(tree::DeleteTxn{path}); }
 
     /// Adds the records of a connection to the leader that opens a session. It does not add the session's transaction.
-    void openSession(ConnectionId connection, SessionId session, bool isExternal,
+    /// The client is external unless it has a name.
+    void openSession(ConnectionId connection, SessionId session, const std::string& builtInName = {},
                      std::int32_t timeoutMs = SessionTimeoutMs) {
-        add(Leader, trace::ClientConnected{connection, isExternal});
+        add(Leader, trace::ClientConnected{connection, builtInName.empty(), text(builtInName)});
         add(Leader, trace::SessionOpened{connection, session, timeoutMs, false});
     }
     /// Ends the connection of a built-in client, and returns the sequence number of that record.
@@ -95,7 +96,7 @@ private:
         const auto number = static_cast<std::uint32_t>(m_clients.size() + 1);
         Client& client = m_clients[name] = {ConnectionId{2 * number}, SessionId{0x1000 + number}, 0};
         apply(tree::CreateSessionTxn{SessionTimeoutMs}, client.session);
-        openSession(client.connection, client.session, false);
+        openSession(client.connection, client.session, name);
         return client;
     }
 

@@ -74,7 +74,7 @@ net::PeerProgram ClientAdmission::findProgram(ConnectionId connection) {
 
 void ClientAdmission::assignName(ConnectionId connection, const std::string& name, const net::PeerProgram& program) {
     m_names.assignName(connection, name);
-    const std::string text = command::format(net::namingCommand(connection, name, program));
+    const std::string text = command::format(m_names.programs().namingCommand(connection, name, program, m_statusOf));
     m_trace.write({}, {trace::CommandIssued{trace::CommandSource::ExternalClient, {}}, nullptr, text});
 }
 

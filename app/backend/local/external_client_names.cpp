@@ -13,7 +13,7 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
     for (const trace::Record& record : batch.records) {
         if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
             if (connected->external)
-                m_connections[connected->connection] = {record.node, tables.text(connected->address), {}};
+                m_connections[connected->connection] = {record.node, tables.text(connected->peer), {}};
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
             m_connections.erase(gone->connection);
         } else if (trace::as<trace::NodeKilled>(record)) {
@@ -44,6 +44,7 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
 
 /// The names of built-in clients and of a program under test belong to their run.
 void ExternalClientNames::inherit(const trace::SessionInherited& inherited, const std::string& name) {
+    m_programs.keepNumber(inherited.processId, inherited.processNumber);
     if (inherited.processId == 0 || command::isProgramName(name) || contains(name)) return;
 
     m_inherited.insert(inherited.session);

@@ -12,6 +12,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "engine/base/phrases.h"
 #include "engine/base/platform/installation.h"
+#include "engine/trace/command/process_label.h"
 
 namespace qs::backend {
 
@@ -113,7 +114,8 @@ void LocalBackend::start() {
     for (const analysis::TracedSession& session : m_options.inheritedSessions) {
         const analysis::ClientProcess& client = session.client;
         const trace::SessionInherited inherited{
-            session.id, static_cast<std::int32_t>(session.timeout.ms()), client.processId, {}, {}};
+            session.id, static_cast<std::int32_t>(session.timeout.ms()), client.processId, {},
+            {},         command::processNumberOf(client.label)};
         m_trace.collector().addEvent(monotonicNow(), inherited, {client.name, client.program});
     }
 
@@ -203,7 +205,8 @@ bool LocalBackend::canPublish() {
 }
 
 void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
-    respond(redacted(command), m_target ? m_target->execute(command, source) : notRunningError());
+    const auto executeByName = [&](const command::Command& each) { return m_target->execute(each, source); };
+    respond(redacted(command), m_target ? m_target->executeByLabel(command, executeByName) : notRunningError());
 }
 
 void LocalBackend::beginRun(const RunScope& scope) {

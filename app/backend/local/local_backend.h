@@ -8,7 +8,7 @@
 #include "app/backend/api/backend.h"
 #include "app/backend/local/run_scopes.h"
 #include "app/backend/local/unsupported_commands.h"
-#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/client_directory.h"
 
 namespace qs::backend {
 

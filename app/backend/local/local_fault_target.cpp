@@ -56,6 +56,13 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     return response;
 }
 
+Result<Text> LocalFaultTarget::executeByLabel(
+    const command::Command& command, const std::function<Result<Text>(const command::Command&)>& executeByName) {
+    if (!command::faultedClientOf(command).empty()) m_servers.catchUp();
+    return m_external.programs().executeByLabel(command, std::bind_front(&LocalFaultTarget::nameStatus, this),
+                                                executeByName);
+}
+
 Text LocalFaultTarget::refusalOf(const command::Command& command) const {
     if (Text reason = localUnsupportedReason(command, m_servers.serverSet().coverage()); !reason.empty()) return reason;
 

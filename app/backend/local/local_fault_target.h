@@ -29,6 +29,9 @@ public:
     void forgetExitedPrograms();
     /// Begins or ends a test of a program.
     void setProgramUnderTest(const ProgramUnderTest& program);
+    /// See net::ProgramNames::executeByLabel().
+    Result<Text> executeByLabel(const command::Command& command,
+                                const std::function<Result<Text>(const command::Command&)>& executeByName);
     ExternalClientNames& externalNames() { return m_external; }
     /// Takes the next step of the pending membership changes.
     void advanceMembership();

@@ -53,12 +53,17 @@ Result<Text> RunScopes::begin(const RunScope& scope) {
 }
 
 Result<Text> RunScopes::execute(const ScopedCommand& scoped) {
+    return m_target.executeByLabel(scoped.command, [&](const command::Command& each) {
+        return executeByName({scoped.run, each});
+    });
+}
+
+Result<Text> RunScopes::executeByName(const ScopedCommand& scoped) {
     auto* found = findValue(m_runs, scoped.run);
     if (!found) return m_target.execute(scoped.command, trace::CommandSource::User);
     Run& run = *found;
 
     const std::string client = command::faultedClientOf(scoped.command);
-    if (!client.empty()) m_servers.catchUp();
     if (run.scope.program.root != 0 && m_target.externalNames().contains(client) && !command::isProgramName(client))
         return Error{{}, fmt::format("client {} is another program; this run's program is called \"program\"", client)};
     if (run.earlierClients.contains(client))

@@ -40,6 +40,7 @@ private:
         bool hasInjected = false;                ///< The run has used the FaultInjector.
     };
 
+    Result<Text> executeByName(const ScopedCommand& scoped);
     NodeSet servingServers() const;
     /// Returns true if nothing is left to do.
     bool cleanUp(Run& run);

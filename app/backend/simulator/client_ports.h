@@ -18,6 +18,10 @@ public:
 
     /// Handles a command that affects an external client's socket or name.
     virtual Interception intercept(const command::Command&, trace::CommandSource) { return std::nullopt; }
+    /// Executes a command that may address an external process by its label.
+    virtual Result<Text> execute(const command::Command& command, trace::CommandSource source) {
+        return m_run.execute(command, source);
+    }
     /// Executes the pending requests of external clients. Returns false if there were none.
     virtual bool executeRequests() { return false; }
     /// Passes renamed clients, node states, partitions and responses from the simulation to the sockets.

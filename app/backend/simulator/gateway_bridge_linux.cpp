@@ -31,7 +31,11 @@ GatewayBridge::GatewayBridge(SimulatorRun& run, const SimulatorBackendOptions& o
     QObject::connect(&m_gateway, &Gateway::endpointsChanged, &backend, &Backend::endpointsChanged);
     QObject::connect(&m_gateway, &Gateway::clientsChanged, &backend, &Backend::clientsChanged);
     QObject::connect(&m_gateway, &Gateway::messageLogged, &backend, &Backend::messageLogged);
-    if (options.scenario) m_gateway.reserveConnectionIds(lastExternalConnection(*options.scenario));
+    if (!options.scenario) return;
+
+    m_gateway.reserveConnectionIds(lastExternalConnection(*options.scenario));
+    // A saved run has at most one process for each of its connections, whose IDs are odd.
+    m_programs.keepNumber(0, (lastExternalConnection(*options.scenario).value + 1) / 2);
 }
 
 Text GatewayBridge::listenAndUpdatePort(SimulatorBackendOptions& options) {
@@ -89,9 +93,15 @@ void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
     if (!request || m_run.simulator().hasSessionName(request->session)) return;
 
     const net::PeerProgram program = m_gateway.programOf(handshake.connection);
-    const std::string name = m_programs.chooseName(
-        program, [this](const std::string& each) { return m_run.simulator().clientNameStatus(each); });
-    (void)m_run.execute(net::namingCommand(handshake.connection, name, program), trace::CommandSource::ExternalClient);
+    const auto statusOf = std::bind_front(&GatewayBridge::statusOf, this);
+    const std::string name = m_programs.chooseName(program, statusOf);
+    (void)m_run.execute(m_programs.namingCommand(handshake.connection, name, program, statusOf),
+                        trace::CommandSource::ExternalClient);
+}
+
+Result<Text> GatewayBridge::execute(const command::Command& command, trace::CommandSource source) {
+    return m_programs.executeByLabel(command, std::bind_front(&GatewayBridge::statusOf, this),
+                                     [&](const command::Command& each) { return m_run.execute(each, source); });
 }
 
 /// The gateway can advance the run through commandsAvailable(). That can change the members, and it moves the simulator

@@ -20,6 +20,7 @@ public:
     Gateway& gateway() { return m_gateway; }
 
     Interception intercept(const command::Command& command, trace::CommandSource source) override;
+    Result<Text> execute(const command::Command& command, trace::CommandSource source) override;
     bool executeRequests() override;
     void propagate() override;
     void tick(VirtualTime now) override { m_gateway.tick(now); }
@@ -28,6 +29,9 @@ public:
     void closeAll() override { m_gateway.closeAll(); }
 
 private:
+    command::ClientNameStatus statusOf(const std::string& name) const {
+        return m_run.simulator().clientNameStatus(name);
+    }
     void nameClient(const command::SendClientBytes& handshake);
     void propagateRenames();
     void propagateNodeStates();

@@ -216,7 +216,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
     } else {
         intervene([&] {
             m_parts.run->markCaptionRead();
-            result = m_parts.run->execute(command, source);
+            result = m_parts.ports->execute(command, source);
         });
     }
     emit commandFinished(redacted(command), result.ok(), result.ok() ? result.value() : result.error().text);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/containers.h"
+#include "engine/trace/command/process_label.h"
 
 namespace qs::net {
 
@@ -150,9 +151,62 @@ bool ProgramNames::isReserved(const std::string& name) const {
     return std::ranges::contains(m_holders, name, &Holder::name);
 }
 
-command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program) {
+// --- Labels ----------------------------------------------------------------------------------------------------------
+
+std::uint32_t ProgramNames::numberOf(qint64 process, const NameStatusLookup& statusOf) {
+    if (const std::uint32_t* known = findValue(m_numbers, process)) return *known;
+
+    // A name takes precedence in commands, so it would hide the label.
+    const auto isName = [&](const std::string& label) { return statusOf(label).isBuiltIn || isReserved(label); };
+    ++m_lastNumber;
+    while (isName(command::processLabel(m_lastNumber)))
+        ++m_lastNumber;
+
+    constexpr std::uint32_t CleanupInterval = 4096;
+    if (m_lastNumber % CleanupInterval == 0)
+        std::erase_if(m_numbers, [this](const auto& each) { return !m_isRunning(each.first); });
+    return m_numbers[process] = m_lastNumber;
+}
+
+void ProgramNames::keepNumber(std::int64_t processId, std::uint32_t number) {
+    m_lastNumber = std::max(m_lastNumber, number);
+    const qint64 process = number == 0 ? 0 : processKeyOf(processId);
+    if (process != 0) m_numbers.emplace(process, number);
+}
+
+command::NameClient ProgramNames::namingCommand(ConnectionId connection, const std::string& name,
+                                                const PeerProgram& program, const NameStatusLookup& statusOf) {
     if (program.processKey == 0) return {connection, name};
-    return {.connection = connection, .name = name, .processId = pidOf(program.processKey), .program = program.program};
+    return {.connection = connection,
+            .name = name,
+            .processId = pidOf(program.processKey),
+            .program = program.program,
+            .processNumber = numberOf(program.processKey, statusOf)};
+}
+
+Result<Text> ProgramNames::executeByLabel(const command::Command& command, const NameStatusLookup& statusOf,
+                                          const std::function<Result<Text>(const command::Command&)>& execute) const {
+    const std::string* client = command::clientFieldOf(command);
+    const std::uint32_t number = client ? command::processNumberOf(*client) : 0;
+    if (number == 0 || statusOf(*client).isBuiltIn || isReserved(*client)) return execute(command);
+
+    std::vector<std::string> names;
+    const auto addIfLabeled = [&](const std::string& name, qint64 process) {
+        if (valueOr(m_numbers, process) != number) return;
+        const command::ClientNameStatus status = statusOf(name);
+        if (status.isExternal || status.fault.isActive()) names.push_back(name);
+    };
+    for (const Holder& holder : m_holders)
+        addIfLabeled(holder.name, holder.process);
+    for (const auto& [name, holder] : m_testedProcesses)
+        addIfLabeled(name, holder.process);
+
+    std::optional<Result<Text>> out;
+    for (const std::string& name : names) {
+        Result<Text> result = execute(command::withClient(command, name));
+        if (!out || (result.ok() && !out->ok())) out = std::move(result);
+    }
+    return out ? *out : execute(command);
 }
 
 }  // namespace qs::net

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/common/net/peer_program.h"
+#include "engine/base/result.h"
 #include "engine/trace/command/client_name_status.h"
 #include "engine/trace/command/command.h"
 
@@ -52,6 +53,16 @@ public:
     /// Returns true if the name belongs to a program, even one that has exited.
     bool isReserved(const std::string& name) const;
 
+    /// Returns the command that records a client's name and process. Gives the process a label unless it has one.
+    command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program,
+                                      const NameStatusLookup& statusOf);
+    /// Records that the process had this number in an earlier run. No other process gets it or a lower one.
+    void keepNumber(std::int64_t processId, std::uint32_t number);
+    /// If the command addresses a client by the label of a process, runs it for each of that process's names, and
+    /// returns the first success or else the first error. Otherwise, runs the command itself.
+    Result<Text> executeByLabel(const command::Command& command, const NameStatusLookup& statusOf,
+                                const std::function<Result<Text>(const command::Command&)>& execute) const;
+
 private:
     struct Holder {
         std::string name;
@@ -68,6 +79,8 @@ private:
     std::vector<Holder>::iterator findExitedHolder(const PeerProgram& program, const NameStatusLookup& statusOf);
     std::string newName(const std::string& wanted, const NameStatusLookup& statusOf);
 
+    std::uint32_t numberOf(qint64 process, const NameStatusLookup& statusOf);
+
     IsRunningPredicate m_isRunning;
     ProgramUnderTest m_tested;
     std::map<std::string, TestedProcess> m_testedProcesses;  ///< by name
@@ -75,9 +88,8 @@ private:
     std::set<std::string> m_used;                            ///< the names that newName() must not return again
     std::map<std::string, int> m_counts;                     ///< last numeric suffix used for each program name
     std::uint64_t m_assignments = 0;                         ///< number of names assigned so far
+    std::map<qint64, std::uint32_t> m_numbers;               ///< by process key; see command::NameClient::processNumber
+    std::uint32_t m_lastNumber = 0;
 };
-
-/// Returns the command that records a client's name and process.
-command::NameClient namingCommand(ConnectionId connection, const std::string& name, const PeerProgram& program);
 
 }  // namespace qs::net

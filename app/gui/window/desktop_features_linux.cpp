@@ -167,10 +167,8 @@ void DesktopFeatures::addDebugTab() {
     const WindowInfo& info = m_window.info();
     WindowPanels& panels = m_window.runViews().panels();
     model::Run& run = m_window.context().run;
-    const tabs::DebugHooks programs{
-        [this] { return m_frame.panelColumn().releasePanel(u"znodes"_s); },
-        [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); },
-        [&run](const std::string& path) { emit run.viewState.recipeRequested(command::Recipe::Lock, path); }};
+    const tabs::ProgramsHooks programs{[this] { return m_frame.panelColumn().releasePanel(u"znodes"_s); },
+                                       [&panels](const std::string& path) { panels.znodePanel().revealZnode(path); }};
 
     const auto replayFrom = [this](VirtualTime time) {
         m_window.openPage(u"explore"_s);

@@ -44,7 +44,7 @@ ClientCallEntry* CallList::entryOf(const analysis::ReceivedRequest& request) {
 }
 
 void CallList::add(const trace::Record& record) {
-    m_calls.push_back({record.seq, 0, m_index->clientIndex().lastApplied(record.node), 0, 0});
+    m_calls.push_back({record.seq, 0, m_index->clientDirectory().lastApplied(record.node), 0, 0});
 }
 
 /// Lists a disconnect. Clients retry failed connection attempts indefinitely, so most failed attempts are omitted. An
@@ -68,11 +68,11 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
 }
 
 void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
-    const std::optional<analysis::ReceivedRequest>& request = m_index->clientIndex().pendingRequests().answered();
+    const std::optional<analysis::ReceivedRequest>& request = m_index->clientDirectory().pendingRequests().answered();
     ClientCallEntry* call = request ? entryOf(*request) : nullptr;
     if (!call) return;
 
-    call->lastApplied = m_index->clientIndex().lastApplied(record.node);
+    call->lastApplied = m_index->clientDirectory().lastApplied(record.node);
     const ClientFault fault = faultOf(response.session, record);
     if (fault.unreachableNodes.contains(record.node)) {
         m_blockedResponses.push_back({*request, response.session, record.seq, record.at});
@@ -89,6 +89,7 @@ void CallList::onFault(const trace::Record& record, const std::string& client) {
     const ClientFault fault = faults.faultAt(client, record.seq);
     const bool hasChanged = fault != faults.faultAt(client, record.seq - 1);
     if (hasChanged && !isCausedByRename(record, m_index->records())) add(record);
+    m_faultedSessions[record.seq] = m_index->clientDirectory().newestSessionOf(client);
 
     std::erase_if(m_blockedResponses, [&](const BlockedResponse& blocked) {
         const bool isReachable = !fault.unreachableNodes.contains(blocked.request.node);
@@ -103,7 +104,7 @@ void CallList::onFault(const trace::Record& record, const std::string& client) {
 
 /// Handles a closed connection or a killed node. Either one also discards the responses that are blocked.
 void CallList::endAbortedCalls(const trace::Record& record) {
-    for (const analysis::ReceivedRequest& request : m_index->clientIndex().pendingRequests().aborted())
+    for (const analysis::ReceivedRequest& request : m_index->clientDirectory().pendingRequests().aborted())
         if (ClientCallEntry* call = entryOf(request)) call->endSeq = record.seq;
 
     std::erase_if(m_blockedResponses, [&](const BlockedResponse& blocked) {

@@ -10,6 +10,7 @@
 
 #include "app/model/index/trace_index.h"
 #include "engine/analysis/request_tracker.h"
+#include "engine/base/containers.h"
 
 namespace qs::model {
 
@@ -35,6 +36,8 @@ public:
     void apply(const trace::Record& record) override;
     /// Returns all calls, ordered by `beginSeq`.
     const std::vector<ClientCallEntry>& entries() const { return m_calls; }
+    /// Returns the last session that had the name in the FaultChanged record `seq`, or a null ID.
+    SessionId sessionOfFault(std::uint64_t seq) const { return valueOr(m_faultedSessions, seq); }
 
 private:
     /// A response that a server has sent, but that a cut link keeps from its client.
@@ -58,6 +61,7 @@ private:
     const analysis::RequestTracker* m_requests;
     std::vector<ClientCallEntry> m_calls;
     std::vector<BlockedResponse> m_blockedResponses;
+    std::map<std::uint64_t, SessionId> m_faultedSessions;
     std::map<std::string, std::uint64_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
     std::map<ConnectionId, std::uint64_t> m_closeCommands;

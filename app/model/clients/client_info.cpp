@@ -19,7 +19,7 @@ struct SessionText {
 
 /// Returns the time at which the connection was closed or either end was frozen, or never() if it is still active.
 VirtualTime inactiveSince(const analysis::ConnectionSpan& span, const TraceIndex& index,
-                          const analysis::ClientIndex& clientIndex) {
+                          const analysis::ClientDirectory& clientDirectory) {
     const VirtualTime now = index.now();
     if (!span.isOpenAt(now)) return span.closedAt;
 
@@ -31,16 +31,15 @@ VirtualTime inactiveSince(const analysis::ConnectionSpan& span, const TraceIndex
 
     const FaultSpan* freeze = index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX);
     const VirtualTime frozenAt = isServerFrozen ? freeze->beginAt : client->stateSince;
-    return std::max(std::min(frozenAt, now), clientIndex.lastDisconnectTime(span.session, now));
+    return std::max(std::min(frozenAt, now), clientDirectory.session(span.session).lastDisconnectTime(now));
 }
 
 }  // namespace
 
 ClientInfo::ClientInfo(TraceIndex& index)
-    : sessions(index.clientIndex()),
+    : sessions(index.clientDirectory()),
       requests(sessions, index.tables()),
-      expiryTracker(sessions, requests, index.intervals().clientFaults(), index.tables()),
-      locks(sessions, index.tables()),
+      locks(sessions, analysis::Retention::History),
       calls(index, requests),
       m_index(index) {
     index.attach(*this);
@@ -60,15 +59,14 @@ void ClientInfo::prepareRestart(bool isContinuous) {
         requests = analysis::RequestTracker(sessions, m_index.tables());
     }
 
-    expiryTracker = analysis::ExpiryTracker(sessions, requests, m_index.intervals().clientFaults(), m_index.tables());
-    locks = LockTracker(sessions, m_index.tables());
+    locks = analysis::LockTracker(sessions, analysis::Retention::History);
     calls = CallList(m_index, requests);
     m_reportedWatches = 0;
 }
 
 void ClientInfo::restore(const trace::Checkpoint& checkpoint) {
     if (!m_isContinuous) requests.restore(checkpoint);
-    locks.restoreFrom(m_index);
+    locks.restore(checkpoint, m_index.tables());
 }
 
 void ClientInfo::apply(const trace::Record& record) {
@@ -85,8 +83,7 @@ void ClientInfo::apply(const trace::Record& record) {
         m_reportedWatches = sessions.watchEvents().size();
     }
 
-    expiryTracker.apply(record);
-    locks.apply(record);
+    locks.apply(record, m_index.tables());
     calls.apply(record);
 }
 
@@ -95,8 +92,6 @@ void ClientInfo::setReplaying(bool on) {
 }
 
 void ClientInfo::finishBatch() {
-    expiryTracker.advance(m_index.liveState().now());
-
     for (const analysis::RequestOutcome& response : std::exchange(m_responses, {}))
         emit responseReceived(response);
 
@@ -107,22 +102,22 @@ void ClientInfo::finishBatch() {
 SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
                                 const ClientInfo& clients) {
     using enum SessionLifetime::State;
-    const analysis::ClientIndex& clientIndex = clients.sessions;
+    const analysis::ClientDirectory& clientDirectory = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
-    if (clientIndex.expiredAt(session) <= now) return {Expired, {}};
+    if (clientDirectory.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
 
-    const analysis::ConnectionSpan* span = clientIndex.connectionOf(session, now);
+    const analysis::ConnectionSpan* span = clientDirectory.connectionOf(session, now);
     SessionLifetime out{Renewed, timeout};
     VirtualTime since;
     if (span) {
         const std::string nameAtCursor =
-            clients.requests.nameAt(clients.requests.clientNameOf(session), index.shownState().seq());
+            clients.requests.directory().nameAt(clients.requests.clientNameOf(session), index.shownState().seq());
         const VirtualTime cut = index.intervals().clientFaults().cutTime(nameAtCursor, span->node, now);
         out.isPartitioned = !cut.isNever();
         out.isExternal = span->isExternal;
-        since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->openedAt));
+        since = std::min(inactiveSince(*span, index, clientDirectory), std::max(cut, span->openedAt));
     }
     if (since.isNever()) return out;
 
@@ -133,18 +128,6 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
     out.state = Expiring;
     out.remaining = std::max(since + timeout - now, VirtualTime{});
     return out;
-}
-
-NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
-    if (index.leader()) return index.leader();
-
-    auto* before = findValue(index.nodes(), previous);
-    if (before && before->isAlive) return previous;
-
-    const auto newest =
-        std::ranges::max_element(index.nodes(), {}, [](const auto& each) { return each.second.lastAppliedZxid; });
-    const bool isNewestAlive = newest != index.nodes().end() && newest->second.isAlive;
-    return isNewestAlive ? newest->first : previous;
 }
 
 QString lifetimeText(const SessionLifetime& lifetime) {

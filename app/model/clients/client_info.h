@@ -1,13 +1,12 @@
-// Tracks the client information that TraceIndex does not store: responses, session expiries, lock ownership and the
+// Tracks the client information that TraceIndex does not store: responses, lock ownership and the
 // list of calls. Tracking starts at the first record of the run, so views that are created later see the full history.
 #pragma once
 
 #include <QObject>
 
 #include "app/model/clients/call_list.h"
-#include "app/model/clients/lock_tracker.h"
 #include "app/model/index/trace_index.h"
-#include "engine/analysis/expiry_tracker.h"
+#include "engine/analysis/lock_tracker.h"
 #include "engine/analysis/request_tracker.h"
 
 namespace qs::model {
@@ -26,16 +25,15 @@ public:
     Protocol protocol() const { return m_index.settings().protocol; }
     bool hasSessions() const { return !m_index.settings().variant.isBasic(); }
 
-    const analysis::ClientIndex& sessions;
+    const analysis::ClientDirectory& sessions;
     analysis::RequestTracker requests;
-    analysis::ExpiryTracker expiryTracker;
-    LockTracker locks;
+    analysis::LockTracker locks;
     CallList calls;
 
 signals:
     /// Emitted when a request from a built-in client gets a response or fails with connection loss.
     void responseReceived(const qs::analysis::RequestOutcome& response);
-    /// Emitted when watches fire. The new entries in ClientIndex::watchEvents() start at index `first`.
+    /// Emitted when watches fire. The new entries in ClientDirectory::watchEvents() start at index `first`.
     void watchesFired(std::size_t first);
 
 private:
@@ -49,10 +47,6 @@ private:
     std::uint64_t m_newestSeq = 0;  ///< Older records are not reported again when they are replayed.
     bool m_isContinuous = true;     ///< Whether `requests` has kept its state in the last restart.
 };
-
-/// Returns the node whose data tree the session and znode lists should show. The leader is preferred. Without a leader,
-/// the currently shown node (`previous`) is kept. If that node has crashed, the most up-to-date node is returned.
-NodeId replicaToShow(const TraceIndex& index, NodeId previous);
 
 /// The time remaining until a session expires.
 struct SessionLifetime {

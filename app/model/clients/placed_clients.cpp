@@ -87,8 +87,11 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
     }
 
     for (PlacedClient& client : out) {
-        client.linkState = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
-        if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.seq());
+        client.linkState = linkStateOf(state, requests.directory().nameAt(client.name, state.seq()), client.node);
+        const std::string key = client.isExternal
+                                    ? analysis::RequestHistory::keyOf(state.clients().at(client.connection).session)
+                                    : client.name;
+        client.lastRequest = requests.history().lastRequest(key, state.seq());
         if (client.isExternal) continue;
 
         auto* process = findValue(state.recipes().clients(), client.name);
@@ -105,7 +108,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
     return out;
 }
 
-void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientIndex& index,
+void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientDirectory& index,
                  const analysis::RequestTracker& requests, const trace::Tables& tables) {
     constexpr std::ptrdiff_t MaxWatches = 64;
     constexpr std::ptrdiff_t MaxEvents = 256;

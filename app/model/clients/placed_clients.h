@@ -25,7 +25,7 @@ struct ClientWatches {
 
 struct PlacedClient {
     NodeId node;
-    std::string name;                 ///< The name used in RequestHistory, or empty if unknown.
+    std::string name;                 ///< The name used in commands, or empty if unknown.
     ConnectionId connection;          ///< Null if the client has no connection with a session.
     VirtualTime connectedSince = {};  ///< When the session was established on this connection.
     bool isExternal = false;
@@ -51,7 +51,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const analysis::R
 
 /// Sets the watches of each client. To bound the cost per frame, only a client's 64 most recent watches and
 /// the ensemble's 256 most recent watch events are examined.
-void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientIndex& index,
+void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const analysis::ClientDirectory& index,
                  const analysis::RequestTracker& requests, const trace::Tables& tables);
 
 /// Returns the node that serves a built-in client, or a null ID if no node does.

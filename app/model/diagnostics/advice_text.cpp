@@ -9,7 +9,7 @@ using namespace analysis;
 
 QStringList AdviceText::of(const Effect& effect) {
     const Symptom& symptom = effect.symptom;
-    if (symptom.as<DataLoss>()) return {};
+    if (symptom.as<DataLoss>() || symptom.as<Disruption>()) return {};
     if (const auto* start = symptom.as<Downtime>()) return {ErrorText::adviceForFailure(errorKindOf(start->error))};
     if (const auto* refusals = symptom.as<Refusals>()) return {ofRefusals(*refusals)};
     if (const auto* wrong = symptom.as<Misconfiguration>()) {

@@ -7,6 +7,7 @@
 #include "app/common/strings/translation.h"
 #include "engine/base/printable.h"
 #include "engine/trace/command/command.h"
+#include "engine/trace/command/process_label.h"
 
 namespace qs::model {
 
@@ -34,7 +35,30 @@ QString HistoryText::program(const analysis::ClientProcess& client) {
     return quoted(client.name.empty() ? client.address : client.name);
 }
 
+QString HistoryText::programOfProcess(const analysis::ClientProcess& client) {
+    const bool isNamedAfterProgram = client.name.starts_with(client.program);
+    return program(isNamedAfterProgram ? client.process() : client);
+}
+
+QString HistoryText::labeledProgram(const analysis::ClientProcess& client) {
+    if (command::processNumberOf(client.label) == 0) return program(client);
+    return tr("%1 (%2)", "a program and its label").arg(programOfProcess(client), toQString(client.label));
+}
+
+QString HistoryText::handle(const analysis::ClientProcess& client) {
+    return client.handle().empty() ? process(client) : quoted(client.handle());
+}
+
+QString HistoryText::path(std::string_view path) {
+    constexpr qsizetype KeptLength = 80;
+    const QString out = toQString(toPrintable(path));
+    return out.size() <= 2 * KeptLength ? out : out.left(KeptLength) + u'…' + out.right(KeptLength);
+}
+
 QString HistoryText::process(const analysis::ClientProcess& client) {
+    if (command::processNumberOf(client.label) != 0)
+        return tr("%1 (%2, PID %3)")
+            .arg(programOfProcess(client), toQString(client.label), QString::number(client.processId));
     if (client.processId != 0) return tr("%1 (PID %2)").arg(program(client), QString::number(client.processId));
     if (!client.name.empty() || !client.program.empty()) return program(client);
     return client.address.empty() ? tr("an unknown client") : tr("a client at %1").arg(program(client));
@@ -59,16 +83,16 @@ QStringList HistoryText::session(const analysis::TracedSession& session, const R
     }
     if (!session.openedAt.isNever()) out << tr("It was opened at %1.").arg(at(session.openedAt));
 
-    for (const analysis::SessionConnection& connection : session.connections) {
-        const QString server = toQString(connection.server);
+    for (const analysis::ConnectionSpan& connection : session.connections) {
+        const QString server = toQString(connection.node);
         if (connection.isOpen()) {
-            out << tr("It connected to server %1 at %2.").arg(server, at(connection.openedAt));
+            out << tr("It connected to server %1 at %2.").arg(server, at(connection.servedAt));
             continue;
         }
         const QString reason =
             connection.closeReason.empty() ? tr("the server exited") : translated(connection.closeReason);
         out << tr("It was connected to server %1 from %2 to %3 (%4).")
-                   .arg(server, at(connection.openedAt), at(connection.closedAt), reason);
+                   .arg(server, at(connection.servedAt), at(connection.closedAt), reason);
     }
 
     switch (session.end) {

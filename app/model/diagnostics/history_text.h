@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 #include <QDateTime>
 
-#include "engine/analysis/history/session_directory.h"
 #include "engine/analysis/history/wall_clock.h"
+#include "engine/analysis/traced_session.h"
 #include "engine/trace/record/ensemble_settings.h"
 
 namespace qs::analysis {
@@ -34,8 +34,17 @@ public:
     static QString time(VirtualTime time, const analysis::WallClock& clock, Precision precision = Precision::Seconds);
     /// Returns the name that commands accept, such as "orders.py", or else the address. Empty if the owner is unknown.
     static QString program(const analysis::ClientProcess& client);
-    /// Returns "orders.py (PID 8790)", the client's name or address if the process is unknown, or "an unknown client".
+    /// Like program(), but without the suffix of a session, as in "orders.py-2". A name that a user gave is kept.
+    static QString programOfProcess(const analysis::ClientProcess& client);
+    /// Returns "orders.py (B)". Without a label of letters, this is program().
+    static QString labeledProgram(const analysis::ClientProcess& client);
+    /// Returns "orders.py (B, PID 8790)", the client's name or address if the process is unknown, or "an unknown
+    /// client".
     static QString process(const analysis::ClientProcess& client);
+    /// Returns the shortest text that identifies the client, such as "B".
+    static QString handle(const analysis::ClientProcess& client);
+    /// Like quoted(), but omits the middle of a long path, because paths mostly differ at their ends.
+    static QString path(std::string_view path);
     /// Returns untrusted text without control characters, and shortened to a length that fits into a sentence.
     static QString quoted(std::string_view text, qsizetype maxLength = 120);
     /// Says which setting has changed a session's timeout. Returns an empty string if none has.

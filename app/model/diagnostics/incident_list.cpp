@@ -21,6 +21,8 @@ constexpr std::size_t MinFoldedIncidents = 3;
 std::string harmlessKindOf(const Incident& incident) {
     if (incident.isRollingRestart) return "restart";
 
+    if (!incident.disruptions().empty()) return {};
+
     const Effect& effect = incident.mainEffect();
     if (const auto* refusals = effect.symptom.as<Refusals>())
         return refusals->reason == RefusalReason::MalformedRequest ? "probe " + refusals->client.address : "";

@@ -6,6 +6,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/model/diagnostics/advice_text.h"
 #include "app/model/diagnostics/cause_text.h"
+#include "app/model/diagnostics/disruption_text.h"
 #include "app/model/diagnostics/error_text.h"
 #include "app/model/diagnostics/request_text.h"
 #include "engine/analysis/incidents/fault_history.h"
@@ -20,6 +21,7 @@ namespace {
 
 /// An incident can have thousands of effects, such as the sessions that one outage has expired.
 constexpr std::size_t MaxDescribedExpiries = 2;
+constexpr std::size_t MaxDescribedDisruptions = 3;
 constexpr std::size_t MaxDescribedEffects = 6;
 constexpr std::size_t MaxMentionedFaults = 5;
 
@@ -30,7 +32,7 @@ int countOf(std::uint64_t count) {
 
 /// Returns the client's name for the start of a title.
 QString subjectOf(const ClientProcess& client) {
-    const QString program = HistoryText::program(client);
+    const QString program = HistoryText::labeledProgram(client);
     if (program.isEmpty()) return IncidentText::tr("A client");
     return client.name.empty() && client.program.empty() ? IncidentText::tr("A client at %1").arg(program) : program;
 }
@@ -47,6 +49,12 @@ bool restatesCause(const Effect& effect, const Effect& main) {
         return each.kind == CauseKind::SlowDisk && each.node == effect.symptom.node;
     };
     return lag && !lag->leader && std::ranges::any_of(main.causes, isItsDisk);
+}
+
+/// Any other cause of a Disruption is a part of its own text, or of that of the expiry.
+bool hasServerCause(const Effect& disruption) {
+    const bool hasExpired = disruption.symptom.as<Disruption>()->mainHolding().end == Claim::End::Expired;
+    return !hasExpired && !disruption.causes.empty() && disruption.causes.front().kind < CauseKind::ClientSilent;
 }
 
 /// Whether the recording shows the end of the outage, but not when the writes stopped.
@@ -73,6 +81,12 @@ QString IncidentText::label(IncidentKind kind) {
             return tr("Failed start");
         case SessionExpired:
             return tr("Session expired");
+        case Handover:
+            return tr("Handover");
+        case ZnodeLost:
+            return tr("Znode lost");
+        case HolderDisconnected:
+            return tr("Disconnected");
         case SlowRequests:
             return tr("Slow requests");
         case ServerBehind:
@@ -162,6 +176,7 @@ QString IncidentText::title() const {
         return (start->mayRetry ? tr("%1 could not open its election port") : tr("%1 could not start"))
             .arg(serverName(symptom.node));
     if (symptom.as<DataLoss>()) return tr("Acknowledged writes were lost");
+    if (const Effect* disruption = titleDisruption()) return DisruptionText(*disruption, m_run).title();
     if (symptom.as<Expiry>()) return titleOfExpiries();
     if (symptom.as<SlowRequests>()) return titleOfSlowRequests();
     if (symptom.as<Lag>()) return titleOfLags();
@@ -191,6 +206,12 @@ QString IncidentText::title() const {
     return tr("The recording has a gap of %1").arg(durationOf(m_incident.start, m_incident.end));
 }
 
+const Effect* IncidentText::titleDisruption() const {
+    const std::vector<const Effect*> disruptions = m_incident.disruptions();
+    const Symptom& main = m_incident.mainEffect().symptom;
+    return disruptions.empty() || !isOneOf<Expiry, Disruption>(main.detail) ? nullptr : disruptions.front();
+}
+
 QString IncidentText::titleOfOutages() const {
     const Symptom& symptom = m_incident.mainEffect().symptom;
     const std::size_t count = effectsOfMainType().size();
@@ -216,7 +237,7 @@ QString IncidentText::titleOfExpiries() const {
         expiryCount += each->symptom.as<Expiry>()->count;
 
     const Expiry& expiry = *effects.front()->symptom.as<Expiry>();
-    const QString program = HistoryText::program(expiry.client);
+    const QString program = HistoryText::labeledProgram(expiry.client);
 
     if (expiryCount > 1) {
         const auto isOfSameProcess = [&expiry](const Effect* each) {
@@ -229,8 +250,15 @@ QString IncidentText::titleOfExpiries() const {
     }
 
     if (program.isEmpty()) return tr("Session %1 expired").arg(toQString(expiry.session));
-    if (expiry.ephemeralCount == 1) return tr("%1 lost %2").arg(program, HistoryText::quoted(expiry.firstEphemeral));
-    return tr("The session of %1 expired").arg(program);
+    if (expiry.ephemerals.size() != 1) return tr("The session of %1 expired").arg(program);
+
+    // Had it held the lock, the incident would be named after that.
+    const std::string& znode = expiry.ephemerals.front();
+    const auto contender = recipes::parseContender(tree::baseName(znode));
+    if (contender && contender->kind != recipes::LockContender::Kind::Unknown)
+        return tr("%1 lost its place in the queue for %2")
+            .arg(program, HistoryText::path(std::string(tree::parentPath(znode))));
+    return tr("%1 lost %2").arg(program, HistoryText::path(znode));
 }
 
 QString IncidentText::titleOfSlowRequests() const {
@@ -296,7 +324,7 @@ QString IncidentText::titleOfLags() const {
 
 QString IncidentText::titleOfGrowth() const {
     const Growth& growth = *m_incident.mainEffect().symptom.as<Growth>();
-    const QString program = HistoryText::program(growth.client);
+    const QString program = HistoryText::labeledProgram(growth.client);
 
     switch (growth.resource) {
         case Resource::Sessions:
@@ -333,6 +361,8 @@ QString IncidentText::summary() const {
 
     if (m_run.logs && symptom.as<Lag>() && !symptom.as<Lag>()->leader) return tr("Its disk was slow.");
 
+    if (const Effect* disruption = titleDisruption()) return summaryOfDisruption(*disruption);
+
     QStringList sentences = CauseText(effect, m_run).summary();
     if (symptom.as<Outage>() && effectsOfMainType().size() > 1)
         sentences.prepend(tr("One began at %1.").arg(time(symptom.start)));
@@ -350,7 +380,39 @@ QString IncidentText::summary() const {
     }
     if (symptom.as<Lag>() && effectsOfMainType().size() == 1) sentences << catchUpOf(*symptom.as<Lag>());
 
+    const std::vector<const Effect*> disruptions = m_incident.disruptions();
+    if (!disruptions.empty())
+        sentences << tr("%1.", "a sentence").arg(DisruptionText(*disruptions.front(), m_run).title());
     return paragraphOf(outage ? sentences + aftermath() : sentences);
+}
+
+QString IncidentText::summaryOfDisruption(const Effect& effect) const {
+    const DisruptionText text(effect, m_run);
+    const Effect* expiry = m_incident.expiryOf(effect.symptom.as<Disruption>()->session);
+
+    QStringList out = text.reason();
+    if (expiry && expiry->causes.empty()) out << unknownCause(*expiry);
+    if (expiry) out << CauseText(*expiry, m_run).summary();
+    if (!expiry && hasServerCause(effect)) out = CauseText(effect, m_run).summary() + out;
+    out << text.overlapInBrief();
+
+    const int otherCount = static_cast<int>(m_incident.disruptions().size()) - 1;
+    if (otherCount > 0) out << tr("The incident has %n more such event(s).", nullptr, otherCount);
+    return paragraphOf(out);
+}
+
+QString IncidentText::disconnectedClients() const {
+    constexpr qsizetype MaxNamed = 10;
+    QStringList names;
+    for (const ClientProcess& client : m_incident.disconnected.clients)
+        names << HistoryText::process(client);
+    if (names.isEmpty()) return {};
+
+    const QString list = QLocale().createSeparatedList(names.mid(0, MaxNamed));
+    if (names.size() <= MaxNamed) return tr("It disconnected %1.").arg(list);
+    return (m_incident.disconnected.hasMore ? tr("It disconnected more than %1 clients, including %2.")
+                                            : tr("It disconnected %1 clients, including %2."))
+        .arg(QString::number(names.size()), list);
 }
 
 /// A server can stay away long after an outage, and for another reason.
@@ -413,6 +475,7 @@ QString IncidentText::describe(const Effect& effect) const {
     const Symptom& symptom = effect.symptom;
     if (symptom.as<Outage>()) return describeOutage(effect);
     if (symptom.as<Expiry>()) return describeExpiry(effect);
+    if (symptom.as<Disruption>()) return DisruptionText(effect, m_run).story();
     if (symptom.as<Lag>()) return describeLag(effect);
     if (symptom.as<SlowRequests>()) return describeSlowRequests(symptom);
 
@@ -510,7 +573,7 @@ QString IncidentText::describeExpiry(const Effect& effect) const {
     }
     if (!expiry.isForced) out << HistoryText::timeoutLimit(expiry.timeout, expiry.requestedTimeout);
 
-    const QString ephemeral = HistoryText::quoted(expiry.firstEphemeral);
+    const QString ephemeral = expiry.ephemerals.empty() ? QString() : HistoryText::path(expiry.ephemerals.front());
     if (expiry.ephemeralCount == 1) out << tr("Its ephemeral znode %1 was deleted.").arg(ephemeral);
     if (expiry.ephemeralCount > 1)
         out << tr("Its %1 ephemeral znodes, such as %2, were deleted.")
@@ -700,7 +763,9 @@ QString IncidentText::limitsOfEvidence(const Effect& effect) const {
 }
 
 QStringList IncidentText::paragraphs(const Effect& effect, const std::vector<Citation>& cited) const {
-    QStringList evidence = effect.symptom.as<Downtime>() ? QStringList() : CauseText(effect, m_run).evidence(cited);
+    const bool explainsItself =
+        effect.symptom.as<Downtime>() || (effect.symptom.as<Disruption>() && !hasServerCause(effect));
+    QStringList evidence = explainsItself ? QStringList() : CauseText(effect, m_run).evidence(cited);
     const bool needsCause = isOneOf<Outage, Expiry, SlowRequests, Lag>(effect.symptom.detail);
     if (needsCause && effect.isInGap) {
         evidence << tr(
@@ -717,7 +782,7 @@ QStringList IncidentText::paragraphs(const Effect& effect, const std::vector<Cit
     QStringList out{paragraphOf({describe(effect), marksOf(effect.symptom.citations, cited)}), paragraphOf(evidence)};
     if (!m_incident.alsoPresent.empty() && &effect == &m_incident.mainEffect())
         out << tr("Also present: %1").arg(paragraphOf(CauseText(effect, m_run).summaryOf(m_incident.alsoPresent)));
-    if (needsCause && !m_run.logs) out << injectedFaults();
+    if ((needsCause || effect.symptom.as<Disruption>()) && !m_run.logs) out << injectedFaults();
     if (needsCause) out << limitsOfEvidence(effect);
 
     const bool isApacheFault =
@@ -731,6 +796,8 @@ std::vector<const Effect*> IncidentText::describedConsequences() const {
     std::vector<const Effect*> out;
     std::vector<const Effect*> others;
     for (const Effect& effect : std::span(m_incident.effects).subspan(1)) {
+        if (effect.symptom.as<Disruption>()) continue;
+
         if (effect.symptom.as<Expiry>()) {
             if (out.size() < MaxDescribedExpiries) out.push_back(&effect);
         } else if (others.size() < MaxDescribedEffects && !restatesCause(effect, m_incident.mainEffect())) {
@@ -762,6 +829,11 @@ std::vector<Citation> IncidentText::citations(const Effect* effect) const {
 IncidentReport IncidentText::report(const Effect* effect) const {
     IncidentReport out{.citations = citations(effect)};
     out.paragraphs = effect ? paragraphs(*effect, out.citations) : paragraphsOfAll(out.citations);
+
+    const Expiry* expiry = effect ? effect->symptom.as<Expiry>() : nullptr;
+    for (const Effect* each : m_incident.disruptions())
+        if (expiry && each->symptom.as<Disruption>()->session == expiry->session)
+            out.paragraphs.prepend(describe(*each));
     return out;
 }
 
@@ -771,10 +843,15 @@ QStringList IncidentText::paragraphsOfAll(const std::vector<Citation>& cited) co
     for (const Effect* effect : described)
         consequences << describe(*effect) << marksOf(effect->symptom.citations, cited);
 
+    std::vector<const Effect*> disruptions = m_incident.disruptions();
+    disruptions.resize(std::min(disruptions.size(), MaxDescribedDisruptions));
+
     int expiryCount = 0;
     int otherCount = 0;
     for (const Effect& effect : std::span(m_incident.effects).subspan(1)) {
         if (std::ranges::contains(described, &effect) || restatesCause(effect, m_incident.mainEffect())) continue;
+        if (std::ranges::contains(disruptions, &effect)) continue;
+
         const auto* expiry = effect.symptom.as<Expiry>();
         if (expiry) expiryCount += countOf(expiry->count);
         if (!expiry) ++otherCount;
@@ -785,7 +862,19 @@ QStringList IncidentText::paragraphsOfAll(const std::vector<Citation>& cited) co
     // The consequences follow the main effect and its causes.
     constexpr qsizetype MainParagraphCount = 2;
     QStringList out = paragraphs(m_incident.mainEffect(), cited);
-    if (!consequences.isEmpty()) out.insert(std::min(MainParagraphCount, out.size()), paragraphOf(consequences));
+    QString leading;
+    QStringList added{disconnectedClients(), paragraphOf(consequences)};
+    for (const Effect* effect : disruptions) {
+        if (effect == &m_incident.mainEffect()) continue;
+
+        // The story of the title comes first.
+        if (effect == titleDisruption()) leading = describe(*effect);
+        if (effect != titleDisruption()) added << describe(*effect);
+    }
+
+    const qsizetype place = std::min(MainParagraphCount, out.size());
+    out = QStringList{leading} + out.first(place) + added + out.sliced(place);
+    out.removeAll(QString());
     return out;
 }
 

@@ -49,6 +49,10 @@ private:
     QStringList paragraphsOfAll(const std::vector<analysis::Citation>& cited) const;
     std::vector<analysis::Citation> citations(const analysis::Effect* effect) const;
     QStringList aftermath() const;
+    /// Returns the Disruption that the incident is named after, or null. A lost lock says more than the expiry does.
+    const analysis::Effect* titleDisruption() const;
+    QString summaryOfDisruption(const analysis::Effect& effect) const;
+    QString disconnectedClients() const;
     QString unknownCause(const analysis::Effect& effect) const;
     QString limitsOfEvidence(const analysis::Effect& effect) const;
 

@@ -42,7 +42,7 @@ QString RequestText::result(const analysis::TracedRequest& request) {
 
 QString RequestText::txnId(Zxid zxid, const RunContext& run) {
     const ProtocolTraits& protocol = traitsOf(run.settings.protocol);
-    if (!protocol.hasRequestLog) return txnIdPhrase(zxid, TxnNotation::Zxid);
+    if (!protocol.hasRequestLog) return tr("zxid %1").arg(toQString(toHex(zxid)));
     return txnIdPhrase(zxid, protocol.hasBallots ? TxnNotation::Slot : TxnNotation::Entry);
 }
 

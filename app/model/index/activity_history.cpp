@@ -21,7 +21,7 @@ ServiceState serviceOf(const analysis::NodeSpan& node, bool isReadOnly, Protocol
 }  // namespace
 
 ActivityHistory::ActivityHistory(const Membership& membership, const RecordStore& records,
-                                 const IntervalIndex& intervals, const analysis::ClientIndex& clients,
+                                 const IntervalIndex& intervals, const analysis::ClientDirectory& clients,
                                  const ClusterState& stateBefore)
     : m_records(&records),
       m_intervals(&intervals),

@@ -8,7 +8,7 @@
 #include "app/model/index/time_series.h"
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
-#include "engine/analysis/client_index.h"
+#include "engine/analysis/client_directory.h"
 
 namespace qs::model {
 
@@ -34,7 +34,7 @@ public:
     /// Requires: `intervals` must apply each trace record before this object does. `clients` and `stateBefore` must
     /// apply it after this object does. The history begins at the checkpoint of `records`.
     ActivityHistory(const Membership& membership, const RecordStore& records, const IntervalIndex& intervals,
-                    const analysis::ClientIndex& clients, const ClusterState& stateBefore);
+                    const analysis::ClientDirectory& clients, const ClusterState& stateBefore);
 
     void apply(const trace::Record& r) override;
     void restore(const trace::Checkpoint& checkpoint) override;
@@ -68,7 +68,7 @@ private:
 
     const RecordStore* m_records;
     const IntervalIndex* m_intervals;
-    const analysis::ClientIndex* m_clients;
+    const analysis::ClientDirectory* m_clients;
     const ClusterState* m_before;
     VirtualTime m_begin;
 

@@ -343,8 +343,15 @@ private:
     }
 
     bool isBuiltIn(SessionId session) const {
-        const analysis::SessionState* state = m_clients.session(session);
-        return state && state->isBuiltIn;
+        const analysis::TracedSession& known = m_clients.session(session);
+        return known.isBuiltIn && known.end == analysis::SessionEnd::None;
+    }
+
+    /// Returns the connection on which the open session was last served, or null.
+    const analysis::ConnectionSpan* lastConnectionOf(SessionId session) const {
+        const analysis::TracedSession& known = m_clients.session(session);
+        return known.connections.empty() || known.end != analysis::SessionEnd::None ? nullptr
+                                                                                    : &known.connections.back();
     }
 
     /// Returns null if the connection is unknown or belongs to an external client.
@@ -416,11 +423,12 @@ private:
     MaybeDetails sessionOpened(const trace::SessionOpened& e) const {
         if (!e.resumed) return {};
 
-        const analysis::SessionState* state = m_clients.session(e.session);
-        if (!state) return caption::SessionMoved{{e.session}, NodeId(), 0};
+        const analysis::ConnectionSpan* last = lastConnectionOf(e.session);
+        if (!last) return caption::SessionMoved{{e.session}, NodeId(), 0};
 
-        const bool isNotable = state->node != m_node || state->pendingWriteCount != 0;
-        return captionIf(isNotable, caption::SessionMoved{{e.session}, state->node, state->pendingWriteCount});
+        const int pendingWriteCount = last->isExternal ? 0 : last->abortedWriteCount;
+        const bool isNotable = last->node != m_node || pendingWriteCount != 0;
+        return captionIf(isNotable, caption::SessionMoved{{e.session}, last->node, pendingWriteCount});
     }
 
     MaybeDetails sessionClosed(const tree::Txn& txn) const {
@@ -428,15 +436,14 @@ private:
             analysis::isUnrequestedClose(txn) && m_clients.commits().proposedExpiries().contains(txn.session);
         if (!hasExpired) return caption::SessionClosed();
 
-        const analysis::SessionState* state = m_clients.session(txn.session);
-        return caption::SessionClosed{expiry(txn.session, state ? state->expiryCauseSeq : 0)};
+        return caption::SessionClosed{expiry(txn.session, m_clients.session(txn.session).expiryCauseSeq)};
     }
 
     /// `causeSeq` is the record that caused the expiry.
     caption::Expiry expiry(SessionId session, std::uint64_t causeSeq) const {
-        const analysis::SessionState* state = m_clients.session(session);
+        const analysis::ConnectionSpan* last = lastConnectionOf(session);
         const bool isForced = trace::as<trace::CommandIssued>(m_records.at(causeSeq)) != nullptr;
-        return {session, isForced, state ? state->node : NodeId()};
+        return {session, isForced, last ? last->node : NodeId()};
     }
 
     bool togglesFencing(const trace::RecipeChanged& e) const {
@@ -564,7 +571,7 @@ private:
     const PaxosState& m_paxos = m_before.paxos();
     const RecordStore& m_records = m_context.records;
     const trace::Tables& m_tables = m_records.tables();
-    const analysis::ClientIndex& m_clients = m_context.clients;
+    const analysis::ClientDirectory& m_clients = m_context.clients;
 };
 
 }  // namespace

@@ -10,7 +10,7 @@
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/undecided_proposals.h"
 #include "app/model/store/record_store.h"
-#include "engine/analysis/client_index.h"
+#include "engine/analysis/client_directory.h"
 #include "engine/base/overload.h"
 
 namespace qs::model {
@@ -295,7 +295,7 @@ struct CaptionContext {
     const ClusterState& stateBefore;               ///< The cluster state before the captioned record.
     const RecordStore& records;                    ///< All records up to the captioned one, and possibly later ones.
     const UndecidedProposals& undecidedProposals;  ///< The undecided proposals before the record.
-    const analysis::ClientIndex& clients;          ///< The sessions and pending requests before the record.
+    const analysis::ClientDirectory& clients;      ///< The sessions and pending requests before the record.
 };
 
 /// Returns the caption for a record, or nullopt if the record is not notable.

@@ -230,7 +230,7 @@ auto firstAfter(const std::deque<Caption>& captions, std::uint64_t seq) {
 
 }  // namespace
 
-CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before)
+CaptionLog::CaptionLog(const RecordStore& records, const analysis::ClientDirectory& clients, const ClusterState& before)
     : m_records(&records), m_clients(&clients), m_before(&before) {}
 
 void CaptionLog::apply(const trace::Record& r) {

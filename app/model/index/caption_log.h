@@ -14,7 +14,7 @@ namespace qs::model {
 class CaptionLog final : public analysis::Projection {
 public:
     /// Requires: `clients` and `before` must apply each trace record after this object does.
-    CaptionLog(const RecordStore& records, const analysis::ClientIndex& clients, const ClusterState& before);
+    CaptionLog(const RecordStore& records, const analysis::ClientDirectory& clients, const ClusterState& before);
 
     void apply(const trace::Record& r) override;
 
@@ -67,7 +67,7 @@ private:
     const trace::Narration* lastNarration(std::uint64_t seq) const;
 
     const RecordStore* m_records;
-    const analysis::ClientIndex* m_clients;
+    const analysis::ClientDirectory* m_clients;
     const ClusterState* m_before;
     std::deque<Caption> m_captions;
     std::deque<Caption> m_merged;  ///< The captions that were merged into newer ones, in record order.

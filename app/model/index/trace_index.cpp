@@ -21,11 +21,11 @@ TraceIndex::TraceIndex(const trace::EnsembleSettings& settings)
       m_live(settings, tables(), m_treeCache),
       m_seeker(m_records, m_live),
       m_intervals(m_records, settings.membership),
-      m_clients(tables()),
+
       m_activity(std::make_unique<ActivityHistory>(settings.membership, m_records, m_intervals, m_clients, m_live)),
       m_captions(m_records, m_clients, m_live),
       m_causes(std::make_unique<CauseIndex>(m_settings, tables())),
-      m_projections{&m_intervals, m_activity.get(), &m_captions, &m_clients, &m_live} {}
+      m_projections{&m_intervals, m_activity.get(), &m_captions, &m_clientProjection, &m_live} {}
 
 void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_records.append(batch);
@@ -76,7 +76,7 @@ void TraceIndex::restart(const trace::Checkpoint& checkpoint, const trace::Batch
     m_treeCache = DataTreeCache(m_settings.firstSequenceNumber);
     m_live = ClusterState(m_settings, tables(), m_treeCache);
     m_intervals = IntervalIndex(m_records, members);
-    m_clients = analysis::ClientIndex(tables());
+    m_clients = analysis::ClientDirectory(analysis::Retention::History);
     m_captions = CaptionLog(m_records, m_clients, m_live);
     m_causes->restart(checkpoint);
 

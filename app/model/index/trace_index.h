@@ -15,7 +15,7 @@
 #include "app/model/state/cluster_state.h"
 #include "app/model/state/interval_index.h"
 #include "app/model/store/record_store.h"
-#include "engine/analysis/client_index.h"
+#include "engine/analysis/client_directory.h"
 
 namespace qs::model {
 
@@ -93,7 +93,7 @@ public:
     /// Returns whether an invariant has been violated up to the cursor.
     bool hasViolation() const { return !m_violations.empty() && m_violations.front().recordSeq <= shownState().seq(); }
     const IntervalIndex& intervals() const { return m_intervals; }
-    const analysis::ClientIndex& clientIndex() const { return m_clients; }
+    const analysis::ClientDirectory& clientDirectory() const { return m_clients; }
     const ActivityHistory& activity() const { return *m_activity; }
     const CaptionLog& captions() const { return m_captions; }
     const CauseIndex& causes() const { return *m_causes; }
@@ -132,7 +132,8 @@ private:
     std::uint64_t m_appliedAfter = 0;
     std::uint64_t m_appliedUpTo = 0;
     IntervalIndex m_intervals;
-    analysis::ClientIndex m_clients;
+    analysis::ClientDirectory m_clients{analysis::Retention::History};
+    analysis::ProjectionOf<analysis::ClientDirectory> m_clientProjection{m_clients, tables()};
     /// Outlives a continuous restart, so that the charts cover the whole run.
     std::unique_ptr<ActivityHistory> m_activity;
     CaptionLog m_captions;

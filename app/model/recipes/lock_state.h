@@ -1,6 +1,5 @@
-// The state of a distributed lock: the holder, the waiters, their watches, and the clients that a release wakes up. It
-// is derived only from znodes, sessions and watches, so it also works for external clients. It also describes leader
-// elections and semaphores, which clients build from the same parts.
+// What the views show of a distributed lock at the cursor: the holder, the waiters, their watches, and the clients that
+// a release wakes up. analysis::LockTracker infers them.
 #pragma once
 
 #include <QString>
@@ -34,12 +33,10 @@ struct LockEntry {
 
 struct LockState {
     enum class Kind {
-        Queue,        ///< Ephemeral sequential znodes under the path. See lock_queue.h.
-        Semaphore,    ///< See semaphore_lock.h.
+        Queue,  ///< Ephemeral sequential znodes under the path.
+        Semaphore,
         SingleZnode,  ///< The path is an ephemeral znode, and its owner is the holder. See single_znode_lock.h.
     };
-    /// The maximum number of entries in `queue`. Longer lock queues are truncated.
-    static constexpr std::size_t MaxQueueEntries = 200;
 
     std::string path;  ///< The parent of the lock znodes, or the single znode.
     Kind kind = Kind::Queue;
@@ -62,6 +59,8 @@ struct LockState {
     QString handoverText = {};
 };
 
+/// Returns an entry that neither holds nor waits.
+LockEntry lockEntryOf(const analysis::Claim& claim, const TraceIndex& index, const ClientInfo& clients);
 /// Finds out which kind of lock is at `path`, and returns its state at the cursor. The queue is empty if there is none.
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 

@@ -19,18 +19,13 @@ struct LockText {
 
 /// Describes whether the client knows that it lost the lock, and how long it may have kept working.
 QString noticeText(const LostLock& lost) {
-    using enum analysis::ExpiryNotice::Kind;
-    const bool mayWork = lost.activeUntil.isNever();
-    const QString until = mayWork ? QString() : toQString(lost.activeUntil);
+    if (lost.activeUntil.isNever()) return LockText::tr("It has not been notified and may still be working.");
 
-    const bool leftBeforeExpiry = lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.expiryNotice.noticeTime;
-    if (leftBeforeExpiry) return LockText::tr("It disconnected at %1 and has probably exited.").arg(until);
-    if (mayWork)
-        return lost.expiryNotice.kind == None ? LockText::tr("It has not been notified and may still be working.")
-                                              : LockText::tr("It may still be working, unaware of the expiry.");
-    if (lost.expiryNotice.noticeTime > lost.activeUntil)
-        return LockText::tr("It may have kept working until %1.").arg(until);
-    return lost.expiryNotice.kind == Notified
+    const QString until = toQString(lost.activeUntil);
+    if (lost.hasExited && lost.activeUntil <= lost.lostAt)
+        return LockText::tr("It disconnected at %1 and has probably exited.").arg(until);
+    if (lost.hasExited) return LockText::tr("It may have kept working until %1.").arg(until);
+    return lost.notice == LostLock::Notice::Notified
                ? LockText::tr("It was notified at %1 and must stop on its own.").arg(until)
                : LockText::tr("It reconnected with a new session at %1.").arg(until);
 }
@@ -51,9 +46,9 @@ QString describeDeadlock(const LockState& lock) {
     return LockText::tr("deadlock: %1 wait for each other").arg(QLocale().createSeparatedList(names.mid(0, MaxNames)));
 }
 
-QString handoverText(const LockHold& previous, const TraceIndex& index, const ClientInfo& clients) {
+QString handoverText(const analysis::Claim& previous, const TraceIndex& index, const ClientInfo& clients) {
     const QString pattern =
-        previous.endedBySessionExpiry
+        previous.end == analysis::Claim::End::Expired
             ? LockText::tr("%1 lost the znode at %2 because its session expired")
             : LockText::tr("%1 owned the znode until %2, when it was deleted or the session was closed");
     return pattern.arg(clientNameOrSessionId(previous.session, clients.requests),

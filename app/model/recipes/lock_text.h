@@ -13,7 +13,7 @@ QString lockDataText(const tree::Data& written, const QString& clientLabel);
 /// Names the clients that wait for each other, or returns an empty string if the lock has no deadlock.
 QString describeDeadlock(const LockState& lock);
 /// Says how the previous owner of a single znode lost it.
-QString handoverText(const LockHold& previous, const TraceIndex& index, const ClientInfo& clients);
+QString handoverText(const analysis::Claim& previous, const TraceIndex& index, const ClientInfo& clients);
 /// Describes a lost lock in a few sentences. The text states when the session expired, when the client was notified,
 /// and who acquired the lock next. It also states how long both clients may have acted as the holder.
 QString describeLostLock(const LostLock& lost);

@@ -8,7 +8,7 @@ namespace qs::model {
 
 using command::Recipe;
 
-void RecipePaths::scanNewTxns(const trace::Tables& tables, const LockTracker& locks) {
+void RecipePaths::scanNewTxns(const trace::Tables& tables, const analysis::LockTracker& locks) {
     for (; m_seen < tables.txnCount(); ++m_seen) {
         const tree::Txn& txn = *tables.txn({static_cast<std::uint32_t>(m_seen)});
         forEachChangeBackward(txn, [&](const tree::TxnBody& change) {

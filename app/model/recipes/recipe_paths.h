@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "app/model/clients/lock_tracker.h"
+#include "engine/analysis/lock_tracker.h"
 #include "engine/trace/record/tables.h"
 
 namespace qs::model {
@@ -15,7 +15,7 @@ public:
     static constexpr std::size_t MaxPathsPerRecipe = 50;
 
     /// Scans the transactions added since the last call.
-    void scanNewTxns(const trace::Tables& tables, const LockTracker& locks);
+    void scanNewTxns(const trace::Tables& tables, const analysis::LockTracker& locks);
     /// Makes the next scan start at the first transaction, after the tables have been replaced.
     void rewind() { m_seen = 1; }
     /// Returns up to MaxPathsPerRecipe paths at which the recipe may be in use, newest first.

@@ -82,7 +82,7 @@ bool isRegistry(const std::string& path, const TraceIndex& index, const ClientIn
     bool hasInstance = false;
     std::size_t remaining = MaxServices;
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
-        hasInstance = znode.kind == tree::ZnodeKind::Ephemeral && !isUsualElectionName(name);
+        hasInstance = znode.kind == tree::ZnodeKind::Ephemeral && !analysis::isUsualElectionName(name);
         return !hasInstance && --remaining > 0;
     });
 

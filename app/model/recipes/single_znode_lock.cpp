@@ -1,53 +1,60 @@
 #include "app/model/recipes/single_znode_lock.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
-#include <span>
+#include <ranges>
 
 #include "app/model/recipes/lock_text.h"
 #include "app/model/recipes/watched_reads.h"
-#include "engine/analysis/program_name.h"
 
 namespace qs::model {
 
 namespace {
 
+using analysis::Claim;
+
 /// Returns the owners that have created the znode up to the cursor, oldest first.
-std::span<const LockHold> ownersSoFar(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
-    return {owners.begin(), std::ranges::upper_bound(owners, index.now(), {}, &LockHold::acquiredAt)};
+std::vector<const Claim*> ownersSoFar(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    std::vector<const Claim*> out = holdsOf(path, clients);
+    std::erase_if(out, [&index](const Claim* each) {
+        return each->kind != Claim::Kind::Single || each->createdAt > index.now();
+    });
+    return out;
 }
 
-/// Returns whether a program has failed to create the znode of another one. A service that registers again can do the
-/// same, so this does not count if a third client watches the parent, as the consumer of a registry does.
+/// Returns whether a program has failed to create the znode of another one. That does not count if a third client
+/// watches the parent, as the consumer of a registry does.
 bool isContended(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    const auto programOf = [&clients](SessionId session) {
-        return analysis::programNameOf(clientNameOrSessionId(session, clients.requests).toStdString());
-    };
-
-    const std::vector<LockHold>& owners = clients.locks.ownersOf(path);
+    const std::list<Claim>& owners = clients.locks.claimsOn(path);
     const std::map<SessionId, VirtualTime>& rivals = clients.locks.rivalsFor(path);
-    const auto hasCompeted = [&](const auto& rival) {
-        const auto isOther = [&](const LockHold& owner) { return programOf(owner.session) != programOf(rival.first); };
-        return rival.second <= index.now() && std::ranges::any_of(owners, isOther);
-    };
+    const auto hasTried = [&index](const auto& rival) { return rival.second <= index.now(); };
     const auto isConsumer = [&](const WatchedRead& read) {
-        return !rivals.contains(read.session) && !std::ranges::contains(owners, read.session, &LockHold::session);
+        return !rivals.contains(read.session) && !std::ranges::contains(owners, read.session, &Claim::session);
     };
 
     const std::string parent(tree::parentPath(path));
-    return std::ranges::any_of(rivals, hasCompeted) &&
+    return std::ranges::any_of(owners, &Claim::isContended) && std::ranges::any_of(rivals, hasTried) &&
            std::ranges::none_of(watchedReads(parent, tree::WatchKind::ChildWatch, index, clients), isConsumer);
 }
 
-/// Returns the connected sessions that would be notified of the znode's deletion.
-std::set<SessionId> watchersOf(const std::string& path, const LockEvidence& evidence) {
+/// Returns the connected sessions that watch the znode or, if `countsParent` is set, the children of its parent.
+std::set<SessionId> watchersOf(const std::string& path, bool countsParent, const TraceIndex& index) {
+    constexpr std::size_t MaxExaminedWatches = 32;  // A lock client normally has one.
+    const auto isRelevant = [&](const analysis::WatchSpan& watch) {
+        const std::string& watched = index.tables().text(watch.path);
+        const bool coversChildren = countsParent && !tree::selects(tree::WatcherType::DataWatches, watch.kind);
+        return watch.isSetAt(index.now()) && (watched == path || (coversChildren && watched == tree::parentPath(path)));
+    };
+
     std::set<SessionId> out;
-    for (const auto& [connection, client] : evidence.index.clients()) {
-        if (out.size() == LockState::MaxQueueEntries) break;
-        if (evidence.watches(client.session, path) || evidence.watchesChildren(client.session, tree::parentPath(path)))
-            out.insert(client.session);
+    for (const auto& [id, client] : index.clients()) {
+        const analysis::ConnectionSpan* connection = index.clientDirectory().connection(id);
+        if (!connection || out.size() == analysis::LockQueue::MaxPositions) continue;
+
+        const auto& all = connection->watches;
+        const auto end = std::ranges::upper_bound(all, index.shownState().seq(), {}, &analysis::WatchSpan::setSeq);
+        const auto newest =
+            std::ranges::subrange(all.begin(), end) | std::views::reverse | std::views::take(MaxExaminedWatches);
+        if (std::ranges::any_of(newest, isRelevant)) out.insert(client.session);
     }
     return out;
 }
@@ -65,37 +72,36 @@ bool hasEphemeralSibling(const std::string& path, const tree::Tree& tree) {
 
 }  // namespace
 
-std::optional<LockState> singleZnodeLockAt(const std::string& path, const LockEvidence& evidence) {
-    const auto& [data, index, clients] = evidence;
-    const tree::Znode* znode = data.find(path);
-    const auto owners = ownersSoFar(path, index, clients);
-    const bool isEphemeral = znode ? znode->kind == tree::ZnodeKind::Ephemeral : !owners.empty();
-    if (!isEphemeral) return std::nullopt;
+std::optional<LockState> singleZnodeLockAt(const std::string& path, const tree::Tree& tree, const TraceIndex& index,
+                                           const ClientInfo& clients) {
+    std::vector<const Claim*> owners = ownersSoFar(path, index, clients);
+    const tree::Znode* znode = tree.find(path);
+    if (owners.empty() || (znode && znode->kind != tree::ZnodeKind::Ephemeral)) return std::nullopt;
 
-    LockState out;
-    out.path = path;
-    out.kind = LockState::Kind::SingleZnode;
+    LockState out{.path = path, .kind = LockState::Kind::SingleZnode, .queue = {}};
+    const Claim* owner = owners.back()->existsAt(index.now()) ? owners.back() : nullptr;
+    if (owner) owners.pop_back();
+    if (!owners.empty()) out.handoverText = handoverText(*owners.back(), index, clients);
+    if (!owner) return out;
 
-    const bool isStillOwned = !owners.empty() && owners.back().deletedAt > index.now();
-    const auto formerOwners = isStillOwned ? owners.first(owners.size() - 1) : owners;
-    if (!formerOwners.empty()) out.handoverText = handoverText(formerOwners.back(), index, clients);
-    if (!znode) return out;
-
-    out.queue.emplace_back(evidence.entryOf(tree::baseName(path), *znode)).isHolder = true;
+    out.queue.emplace_back(lockEntryOf(*owner, index, clients)).isHolder = true;
 
     // A rival has failed to create the znode during the term of the current owner.
     std::set<SessionId> rivals;
     for (const auto& [session, triedAt] : clients.locks.rivalsFor(path))
-        if (!owners.empty() && owners.back().acquiredAt <= triedAt && triedAt <= index.now()) rivals.insert(session);
-    const std::set<SessionId> watchers = watchersOf(path, evidence);
+        if (owner->createdAt <= triedAt && triedAt <= index.now()) rivals.insert(session);
+
+    const std::set<SessionId> watchers = watchersOf(path, /*countsParent=*/true, index);
     std::set<SessionId> others = watchers;
     others.insert(rivals.begin(), rivals.end());
 
     // Only a rival that also watches is certainly waiting. A mere watcher may be an observer.
     for (const SessionId session : others) {
-        if (session == znode->owner || !data.sessions().find(session)) continue;
+        if (session == owner->session || !tree.sessions().find(session)) continue;
 
-        LockEntry& entry = out.queue.emplace_back(evidence.entryOf(session));
+        Claim waiter;
+        waiter.session = session;
+        LockEntry& entry = out.queue.emplace_back(lockEntryOf(waiter, index, clients));
         if (watchers.contains(session)) entry.watchedEntryIndex = 0;
         entry.isUncertain = !rivals.contains(session) || !watchers.contains(session);
     }
@@ -105,25 +111,17 @@ std::optional<LockState> singleZnodeLockAt(const std::string& path, const LockEv
     return out;
 }
 
-/// These are the names that Patroni, HBase, Kafka and Hadoop use.
-bool isUsualElectionName(std::string_view name) {
-    return name == "leader" || name == "master" || name == "controller" || name == "ActiveStandbyElectorLock";
-}
-
 bool isElectionZnode(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const NodeState* node = newestReplica(index);
-    const auto owners = ownersSoFar(path, index, clients);
+    const std::vector<const Claim*> owners = ownersSoFar(path, index, clients);
     if (!node || owners.empty()) return false;
-
     if (isContended(path, index, clients)) return true;
     if (hasEphemeralSibling(path, node->tree)) return false;  // This suggests a registry.
-    if (isUsualElectionName(tree::baseName(path))) return true;
+    if (analysis::isUsualElectionName(tree::baseName(path))) return true;
 
-    const LockEvidence evidence{node->tree, index, clients};
-    return std::ranges::any_of(index.clients(), [&](const auto& client) {
-        const SessionId session = client.second.session;
-        return session != owners.back().session && evidence.watches(session, path);
-    });
+    std::set<SessionId> watchers = watchersOf(path, /*countsParent=*/false, index);
+    watchers.erase(owners.back()->session);
+    return !watchers.empty();
 }
 
 }  // namespace qs::model

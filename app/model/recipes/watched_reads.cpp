@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include <ranges>
+
 #include "app/common/strings/to_qstring.h"
 #include "engine/zookeeper/codec/client_protocol.h"
 
@@ -25,8 +27,23 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
     return out;
 }
 
+/// Returns the server's last applied transaction at each recent watch of this kind up to the cursor, newest first.
+std::vector<trace::TxnRef> lastAppliedAtReads(SessionId session, const std::string& path, tree::WatchKind kind,
+                                              const TraceIndex& index) {
+    constexpr std::size_t MaxConnections = 8;
+    constexpr std::size_t MaxWatches = 32;
+    using std::views::reverse, std::views::take;
+
+    std::vector<trace::TxnRef> out;
+    for (const auto& connection : index.clientDirectory().session(session).connections | reverse | take(MaxConnections))
+        for (const analysis::WatchSpan& watch : connection.watches | reverse | take(MaxWatches))
+            if (watch.kind == kind && watch.startTime <= index.now() && index.tables().text(watch.path) == path)
+                out.push_back(watch.lastApplied);
+    return out;
+}
+
 bool isWatching(SessionId session, const std::string& path, tree::WatchKind kind, const TraceIndex& index) {
-    const analysis::ConnectionSpan* span = index.clientIndex().connectionOf(session, index.now());
+    const analysis::ConnectionSpan* span = index.clientDirectory().connectionOf(session, index.now());
     if (!span) return false;
 
     const auto latest =
@@ -42,7 +59,7 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
                                       const ClientInfo& clients) {
     std::vector<WatchedRead> out;
     for (const SessionId session : activeSessions(index)) {
-        const auto readPoints = clients.sessions.lastAppliedAtReads(session, path, kind, index.now());
+        const auto readPoints = lastAppliedAtReads(session, path, kind, index);
         if (readPoints.empty()) continue;
 
         const RecipeClient* recipeClient = index.shownState().recipes().clientOf(session);
@@ -92,6 +109,10 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
 }
 
 QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker& requests) {
+    // A restarted program has the name of its predecessor.
+    const analysis::ClientProcess& owner = requests.directory().ownerOf(session);
+    if (!owner.label.empty()) return toQString(owner.label + " · " + owner.name);
+
     const std::string& name = requests.builtInClientNameOf(session);
     return name.empty() ? shortSessionName(session, requests) : toQString(name);
 }
@@ -112,7 +133,7 @@ std::set<std::string> watchedZnodes(const TraceIndex& index, std::size_t limit) 
     const NodeState* node = newestReplica(index);
     std::set<std::string> out;
     for (const auto& [connection, client] : index.clients()) {
-        const analysis::ConnectionSpan* span = index.clientIndex().connection(connection);
+        const analysis::ConnectionSpan* span = index.clientDirectory().connection(connection);
         if (!span || !node) continue;
 
         for (const auto& watch : std::span(span->watches).last(std::min(span->watches.size(), MaxWatchesPerClient))) {

@@ -44,7 +44,8 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
 std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind kind, const TraceIndex& index,
                                       const ClientInfo& clients);
 
-/// Returns the client name to show on a card, such as "ada" or "python3", or the session ID if the client is unnamed.
+/// Returns the client name to show on a card, such as "ada" or "B · worker.py", or the session ID if the client is
+/// unnamed.
 QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker& requests);
 
 /// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns

@@ -42,7 +42,7 @@ void Run::finishBatch(const trace::Batch& batch) {
     const std::uint64_t before = std::exchange(m_newestSeq, std::max(m_newestSeq, index.records().lastSeq()));
     clients.finishBatch();
     eventLog.readNewRecords();
-    viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
+    viewState.selectClient(clients.requests.directory().currentName(viewState.selectedClient(), before));
     index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
 
     const auto isNewChange = [&](const trace::Record& each) { return each.seq > before && isUnsavedChange(each); };

@@ -125,7 +125,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
                               const analysis::RequestTracker& requests) {
     const trace::Tables& tables = index.tables();
     const auto nameOf = [&](const auto& event) {
-        return toQString(requests.currentName(tables.text(event.client), caption.record.seq));
+        return toQString(requests.directory().currentName(tables.text(event.client), caption.record.seq));
     };
 
     if (const auto* lock = trace::as<trace::ClientLockChanged>(caption.record)) {
@@ -145,7 +145,8 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index,
     if (const auto* link = trace::asFault(caption.record, FaultKind::ClientLink))
         return RecipeCaptions::format(
             link->clientFault(),
-            capitalizedClientName(requests.currentName(tables.text(link->text), caption.record.seq)), index);
+            capitalizedClientName(requests.directory().currentName(tables.text(link->text), caption.record.seq)),
+            index);
 
     const auto& changed = caption.event<trace::ClientChanged>();
     return RecipeCaptions::format(changed, capitalizedClientName(nameOf(changed).toStdString()),

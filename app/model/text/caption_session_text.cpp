@@ -105,7 +105,7 @@ private:
         if (!builtIn.empty()) return capitalizedClientName(builtIn);
 
         QString name = toQString(m_requests.externalName(session));
-        if (m_requests.hasDefaultName(session)) name[0] = name[0].toUpper();
+        if (m_requests.directory().hasDefaultName(session)) name[0] = name[0].toUpper();
         return name.isEmpty() ? tr("Client %1").arg(toQString(session)) : name;
     }
 

@@ -24,14 +24,14 @@ public:
         return span ? span->session : SessionId{};
     }
     std::string currentClientName(const std::string& client) const override {
-        return m_clients ? m_clients->requests.currentName(client, m_seq) : client;
+        return m_clients ? m_clients->requests.directory().currentName(client, m_seq) : client;
     }
     std::string commandDisplayText(const trace::CommandIssued& issued, const trace::Tables& tables) const override {
         const QString brief = elidedCommandText(toQString(tables.text(issued.text)));
         const auto* named = std::get_if<command::NameClient>(tables.command(issued));
         if (!named || !m_clients) return brief.toStdString();
 
-        const std::string before = m_clients->requests.nameAt(currentClientName(named->name), m_seq - 1);
+        const std::string before = m_clients->requests.directory().nameAt(currentClientName(named->name), m_seq - 1);
         if (before == named->name) return brief.toStdString();
         return RecordText::tr("%1 (%2 renamed to %3)")
             .arg(brief, toQString(before), toQString(named->name))

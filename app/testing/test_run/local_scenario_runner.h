@@ -75,8 +75,9 @@ private:
         trace::Tables tables;
         model::DataTreeCache treeCache;
         model::ClusterState state;
-        analysis::ClientIndex clients{tables, analysis::ClientIndex::HistoryPolicy::Discard};
-        analysis::RequestTracker requests{clients, tables};
+        analysis::ClientDirectory directory;
+        analysis::ProjectionOf<analysis::ClientDirectory> clients{directory, tables};
+        analysis::RequestTracker requests{directory, tables};
     };
 
     void restore(const trace::Checkpoint& checkpoint);

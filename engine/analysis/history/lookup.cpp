@@ -36,8 +36,9 @@ public:
 
     void apply(const trace::Record& record, TableView tables) override {
         m_requests.apply(record, tables);
-        const auto* applied = trace::as<trace::Applied>(record);
-        const tree::Txn* txn = applied && applied->zxid == m_zxid && !m_found ? tables.txn(applied->txn) : nullptr;
+        const std::vector<trace::TxnRef>& txns = m_requests.sessions().newTxns();
+        const auto ref = std::ranges::find(txns, m_zxid, [tables](trace::TxnRef each) { return tables.zxid(each); });
+        const tree::Txn* txn = ref != txns.end() ? tables.txn(*ref) : nullptr;
         if (!txn) return;
 
         const ClientProcess& client = m_requests.sessions().ownerOf(txn->session);
@@ -76,17 +77,28 @@ public:
     void apply(const trace::Record& record, TableView tables) override {
         const auto* applied = trace::as<trace::Applied>(record);
         const tree::Txn* txn = applied && applied->zxid > m_last ? tables.txn(applied->txn) : nullptr;
-        if (txn && std::ranges::contains(tree::pathsOf(txn->body), m_path)) m_last = applied->zxid;
+        if (!txn) return;
+
+        for (const std::string_view path : tree::pathsOf(txn->body)) {
+            if (path == m_path) m_last = applied->zxid;
+            if (isAtOrBelow(path, m_path)) m_lastBelow = std::max(m_lastBelow, applied->zxid);
+        }
     }
 
-    Zxid last() const { return m_last; }
+    Zxid last() const { return m_last != Zxid{} ? m_last : m_lastBelow; }
 
 private:
     const std::string m_path;
     Zxid m_last;
+    Zxid m_lastBelow;
 };
 
 }  // namespace
+
+bool isAtOrBelow(std::string_view path, std::string_view ancestor) {
+    if (ancestor.ends_with('/')) ancestor.remove_suffix(1);
+    return path.starts_with(ancestor) && (path.size() == ancestor.size() || path[ancestor.size()] == '/');
+}
 
 Result<std::optional<TracedTxn>> findTxn(trace::Recording& recording, Zxid zxid) {
     const Result<std::size_t> segment = segmentThatApplies(recording, zxid);
@@ -129,8 +141,9 @@ Result<SessionId> findLastSessionOf(trace::Recording& recording, const std::stri
     SessionId found;
     std::pair<bool, bool> best;
     const auto consider = [&](const TracedSession& session) {
-        const std::pair rank{session.client.name == client, session.end == SessionEnd::Expired};
-        if (rank < best || (!rank.first && session.client.program != client)) return;
+        const bool isNamed = session.client.name == client || session.client.label == client;
+        const std::pair rank{isNamed, session.end == SessionEnd::Expired};
+        if (rank < best || !session.client.isCalled(client)) return;
 
         found = session.id;
         best = rank;
@@ -150,8 +163,9 @@ Result<Zxid> findLastChange(trace::Recording& recording, const std::string& path
 }
 
 Result<std::vector<TracedSession>> findOpenSessions(trace::Recording& recording) {
-    SessionDirectory sessions;
-    QS_TRY(RecordingCursor(VirtualTime::never()).read(recording, sessions));
+    RequestScanner scanner({});
+    QS_TRY(RecordingCursor(VirtualTime::never()).read(recording, scanner));
+    const ClientDirectory& sessions = scanner.sessions();
 
     std::vector<TracedSession> out;
     for (const auto* each : {&sessions.inheritedSessions(), &sessions.openSessions()})

@@ -2,7 +2,7 @@
 // recording can have any length.
 #pragma once
 
-#include "engine/analysis/history/table_view.h"
+#include "engine/analysis/table_view.h"
 #include "engine/trace/recording/recording.h"
 
 namespace qs::analysis {

@@ -13,7 +13,7 @@ constexpr VirtualTime MaxDropDelay = VirtualTime::ofMs(500);
 
 }  // namespace
 
-TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, const SessionDirectory& sessions,
+TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, const ClientDirectory& sessions,
                               TableView tables) {
     return {.callSeq = request.callSeq,
             .receivedAt = request.receivedAt,
@@ -25,7 +25,7 @@ TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, c
             .path = tables.text(request.path).english};
 }
 
-TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record& end, const SessionDirectory& sessions,
+TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record& end, const ClientDirectory& sessions,
                             TableView tables) {
     TracedRequest out = describePending(request, end.at, sessions, tables);
     out.endSeq = end.seq;
@@ -67,15 +67,10 @@ std::vector<TracedRequest> DroppedResponses::takeAccepted(VirtualTime now) {
     return out;
 }
 
-void RequestScanner::restore(const trace::Checkpoint& checkpoint, TableView tables) {
-    m_sessions.restore(checkpoint, tables);
-    for (const trace::Record& record : checkpoint.retained)
-        trackRequest(record, tables);
-}
-
 void RequestScanner::apply(const trace::Record& record, TableView tables) {
     m_sessions.apply(record, tables);
-    if (m_onSession && m_sessions.endedSession()) m_onSession(*m_sessions.endedSession());
+    for (const TracedSession* ended : m_sessions.justEnded())
+        if (m_onSession) m_onSession(*ended);
     trackRequest(record, tables);
 }
 
@@ -89,8 +84,7 @@ void RequestScanner::trackRequest(const trace::Record& record, TableView tables)
             m_onRequest(*dropped);
     }
 
-    m_pending.apply(record);
-    if (const std::optional<ReceivedRequest>& answered = m_pending.answered()) {
+    if (const std::optional<ReceivedRequest>& answered = m_sessions.pendingRequests().answered()) {
         TracedRequest request = describeEnded(*answered, record, m_sessions, tables);
         if (request.oversizedBytes == 0) {
             m_onRequest(std::move(request));
@@ -98,15 +92,17 @@ void RequestScanner::trackRequest(const trace::Record& record, TableView tables)
             m_dropped.add(answered->key.first, std::move(request));
         }
     }
-    for (const ReceivedRequest& request : m_pending.aborted())
+    for (const ReceivedRequest& request : m_sessions.pendingRequests().aborted())
         m_onRequest(describeEnded(request, record, m_sessions, tables));
 }
 
 void RequestScanner::advance(VirtualTime time, TableView tables) {
+    if (!m_onRequest) return;
+
     m_pendingAtAdvance.clear();
     for (const auto& [connection, request] : m_dropped.undecided())
         m_pendingAtAdvance.push_back(request);
-    for (const auto& [key, request] : m_pending.all())
+    for (const auto& [key, request] : m_sessions.pendingRequests().all())
         m_pendingAtAdvance.push_back(describePending(request, time, m_sessions, tables));
     std::ranges::sort(m_pendingAtAdvance, {}, &TracedRequest::callSeq);
 }

@@ -3,7 +3,8 @@
 
 #include <functional>
 
-#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/client_directory.h"
+#include "engine/analysis/history/recording_cursor.h"
 #include "engine/analysis/pending_requests.h"
 
 namespace qs::analysis {
@@ -37,10 +38,10 @@ struct TracedRequest {
 };
 
 /// Describes a request that is still pending at `now`.
-TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, const SessionDirectory& sessions,
+TracedRequest describePending(const ReceivedRequest& request, VirtualTime now, const ClientDirectory& sessions,
                               TableView tables);
 /// Describes a request that the record `end` has answered or aborted.
-TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record& end, const SessionDirectory& sessions,
+TracedRequest describeEnded(const ReceivedRequest& request, const trace::Record& end, const ClientDirectory& sessions,
                             TableView tables);
 
 /// Finds out whether clients have read their oversized responses. The limit is the client's own setting, which servers
@@ -68,22 +69,23 @@ public:
     explicit RequestScanner(RequestSink onRequest, SessionSink onSession = {})
         : m_onRequest(std::move(onRequest)), m_onSession(std::move(onSession)) {}
 
-    void restore(const trace::Checkpoint& checkpoint, TableView tables) override;
+    void restore(const trace::Checkpoint& checkpoint, TableView tables) override {
+        m_sessions.restore(checkpoint, tables);
+    }
     void apply(const trace::Record& record, TableView tables) override;
     void advance(VirtualTime time, TableView tables) override;
 
     /// Returns the requests that the RequestSink had not received at the last advance(), oldest first. Empty without a
     /// sink.
     const std::vector<TracedRequest>& pendingRequests() const { return m_pendingAtAdvance; }
-    const SessionDirectory& sessions() const { return m_sessions; }
+    const ClientDirectory& sessions() const { return m_sessions; }
 
 private:
     void trackRequest(const trace::Record& record, TableView tables);
 
     RequestSink m_onRequest;
     SessionSink m_onSession;
-    SessionDirectory m_sessions;
-    PendingRequests m_pending;
+    ClientDirectory m_sessions;
     DroppedResponses m_dropped;
     std::vector<TracedRequest> m_pendingAtAdvance;
 };

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "engine/base/containers.h"
+#include "engine/base/phrases.h"
 
 namespace qs::analysis {
 
@@ -133,17 +134,26 @@ Diagnosis::Diagnosis(std::span<const Symptom> symptoms, const trace::EnsembleSet
 std::vector<Effect> Diagnosis::effects() const {
     std::vector<Effect> out = m_outages;
     out.append_range(m_lags);
+    std::map<SessionId, std::size_t> expiries;  // Their positions in `out`.
 
     for (const Symptom& symptom : m_symptoms) {
         if (isRepeatedFailure(symptom) || isOneOf<DataLoss, Misconfiguration, Herd, Growth, Gap>(symptom.detail)) {
             out.push_back({symptom});
         } else if (symptom.as<Expiry>()) {
+            expiries[symptom.as<Expiry>()->session] = out.size();
             out.push_back({symptom, causesOfExpiry(symptom)});
         } else if (symptom.as<SlowRequests>()) {
             out.push_back({symptom, causesOfSlowRequests(symptom)});
         } else if (symptom.as<Downtime>() && symptom.as<Downtime>()->exit == Downtime::Exit::FailedStart) {
             out.push_back(explainFailedStart(symptom));
         }
+    }
+
+    for (const Symptom& symptom : m_symptoms) {
+        if (!symptom.as<Disruption>()) continue;
+
+        const std::size_t* expiry = findValue(expiries, symptom.as<Disruption>()->session);
+        out.push_back({symptom, causesOfDisruption(symptom, expiry ? &out[*expiry] : nullptr)});
     }
 
     for (const Cause& fault : m_faults.all()) {
@@ -595,6 +605,39 @@ std::vector<Cause> Diagnosis::causesOfExpiryWhileDisconnected(const Symptom& sym
     const bool keptTrying = hasTried && 2 * (timeout.end - expiry.lastAttemptAt).us < timeout.length().us;
     const bool isClientsPart = !keptTrying && (!isBlocked || (!hasTried && expiry.wasDisconnectedByServer));
     if (isClientsPart && !(hasGivenUp && causes.empty())) causes.push_back(client);
+    return causes;
+}
+
+std::vector<Cause> Diagnosis::causesOfDisruption(const Symptom& symptom, const Effect* expiry) const {
+    const Disruption& disruption = *symptom.as<Disruption>();
+    const Holding& holding = disruption.mainHolding();
+    const Period loss{holding.lostAt, holding.lostAt};
+    if (holding.end == Claim::End::Expired) return expiry ? expiry->causes : std::vector<Cause>();
+    if (holding.end == Claim::End::Deleted) return {causeDuring(CauseKind::ZnodeDeleted, loss)};
+    if (!disruption.disconnectedAt.isNever()) return causesOfDisconnect(symptom);
+    return {causeDuring(disruption.closedAt.isNever() ? CauseKind::Resigned : CauseKind::SessionClosed, loss)};
+}
+
+std::vector<Cause> Diagnosis::causesOfDisconnect(const Symptom& symptom) const {
+    const Disruption& disruption = *symptom.as<Disruption>();
+    const VirtualTime at = disruption.disconnectedAt;
+
+    std::vector<Cause> causes;
+    if (disruption.wasDisconnectedByServer && disruption.closeReason.phrase != Phrase::ClosedByCommand) {
+        const Period moment{at, at + SimultaneousFaults};
+        causes = m_faults.during({at, at + ExitReportDelay},
+                                 [&](const Cause& each) { return isExit(each) && each.node == symptom.node; });
+        const Effect* drop = outageDuring(moment);
+        if (!drop) drop = lagDuring(symptom.node, moment);
+        if (causes.empty() && drop) causes = drop->causes;
+    } else {
+        // A client gives up on a server after two thirds of its timeout.
+        const Period wait{at - VirtualTime{disruption.timeout.us / 2}, at};
+        causes = m_faults.during(
+            wait, [&](const Cause& each) { return isStallOf(each, symptom.node) && wait.isMostlyWithin(each); });
+    }
+
+    if (causes.empty()) causes.push_back(causeDuring(CauseKind::ConnectionClosed, {at, at}));
     return causes;
 }
 

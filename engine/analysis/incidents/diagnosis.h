@@ -53,6 +53,10 @@ private:
     std::vector<Cause> obstaclesOfSession(const Symptom& symptom, NodeId server) const;
     std::vector<Cause> causesOfLoggedExpiry(const Symptom& symptom) const;
 
+    /// `expiry` is the effect for the expiry of the same session, or null.
+    std::vector<Cause> causesOfDisruption(const Symptom& symptom, const Effect* expiry) const;
+    std::vector<Cause> causesOfDisconnect(const Symptom& symptom) const;
+
     std::vector<Cause> causesOfSlowRequests(const Symptom& symptom) const;
     std::vector<Cause> faultsInStep(const PathStep& step, const FaultHistory::Filter& isRelevant) const;
     std::vector<Cause> causesOfStep(const PathStep& step, const SlowRequests& slow) const;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <ranges>
+
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
 
@@ -13,24 +15,18 @@ constexpr std::size_t MaxAwaitedClients = 1024;
 
 }  // namespace
 
-ExpiryMonitor::ExpiryMonitor(const trace::EnsembleSettings& settings, const SessionDirectory& sessions,
-                             const PendingRequests& pending, const ProcessMonitor& processes, SymptomSink& sink)
-    : m_settings(settings), m_sessions(sessions), m_pending(pending), m_processes(processes), m_sink(sink) {}
-
-trace::EventTypeSet ExpiryMonitor::eventTypes() {
-    using namespace trace;
-    return EventTypeSet::of<Applied, TimerFired, SessionOpened, SessionExpired, ClientDisconnected>();
-}
+ExpiryMonitor::ExpiryMonitor(const trace::EnsembleSettings& settings, const ClientDirectory& sessions,
+                             const ProcessMonitor& processes, SymptomSink& sink)
+    : m_settings(settings), m_sessions(sessions), m_processes(processes), m_sink(sink) {}
 
 void ExpiryMonitor::apply(const trace::Record& record, TableView tables) {
-    if (trace::as<trace::Applied>(record)) {
-        const TracedSession* ended = m_sessions.endedSession();
-        if (!ended) return;
-
+    for (const TracedSession* ended : m_sessions.justEnded()) {
         if (ended->end == SessionEnd::Expired) onExpired(*ended, record.node);
         m_decisions.erase(ended->id);
         m_disconnected.erase(ended->id);
-    } else if (const auto* fired = trace::as<trace::TimerFired>(record)) {
+    }
+
+    if (const auto* fired = trace::as<trace::TimerFired>(record)) {
         if (typeOf(fired->timer).purpose == TimerPurpose::SessionExpiry) m_lastSessionTick[record.node] = record.seq;
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         m_disconnected.erase(opened->session);
@@ -59,11 +55,11 @@ void ExpiryMonitor::onExpired(const TracedSession& session, NodeId appliedBy) {
     expiry.requestedTimeout = session.requestedTimeout;
     expiry.leader = decision.leader;
     expiry.isForced = decision.isForced;
-    expiry.ephemeralCount = session.ephemeralCount;
-    expiry.firstEphemeral = session.firstEphemeral;
+    expiry.ephemeralCount = session.ephemerals.size();
+    expiry.ephemerals.assign_range(session.ephemerals | std::views::take(Expiry::MaxEphemerals));
 
     // A server that the client has left may not have noticed that yet, so only the newest connection counts.
-    const SessionConnection* connection = session.connections.empty() ? nullptr : &session.connections.back();
+    const ConnectionSpan* connection = session.connections.empty() ? nullptr : &session.connections.back();
     if (!connection) {
         expiry.disconnectedAt = {};
     } else if (!connection->isOpen()) {
@@ -72,9 +68,7 @@ void ExpiryMonitor::onExpired(const TracedSession& session, NodeId appliedBy) {
         const bool wasOpenUntilTimeout =
             reason == Phrase::ClientIdle || decision.at - connection->closedAt < m_settings.timeLimits.tick;
         if (!wasOpenUntilTimeout) expiry.disconnectedAt = connection->closedAt;
-        const auto isElsewhere = [connection](const SessionConnection& each) {
-            return each.server != connection->server;
-        };
+        const auto isElsewhere = [connection](const ConnectionSpan& each) { return each.node != connection->node; };
         expiry.knowsOtherServers = std::ranges::any_of(session.connections, isElsewhere);
         expiry.wasDisconnectedByServer = reason != Phrase::ClientClosed;
         expiry.silence = {std::max(connection->closedAt - connection->silence, VirtualTime{}), connection->closedAt};
@@ -83,7 +77,7 @@ void ExpiryMonitor::onExpired(const TracedSession& session, NodeId appliedBy) {
     const VirtualTime start = decision.isForced ? decision.at : std::max(decision.at - session.timeout, VirtualTime{});
     if (m_expiries.size() == MaxAwaitedClients) m_expiries.pop_front();
     m_expiries.push_back(
-        {.node = connection ? connection->server : NodeId{}, .start = start, .end = decision.at, .detail = expiry});
+        {.node = connection ? connection->node : NodeId{}, .start = start, .end = decision.at, .detail = expiry});
     m_sink.report(m_expiries.back());
 }
 
@@ -122,13 +116,13 @@ void ExpiryMonitor::addEvidence(Expiry& expiry, VirtualTime deadline, const trac
                                 Phrase reason) const {
     if (reason == Phrase::SessionExpired) expiry.returnedAt = record.at;
 
-    const VirtualTime openedAt = m_sessions.closedConnection().openedAt;
+    const VirtualTime openedAt = m_sessions.justClosed().empty() ? record.at : m_sessions.justClosed().front().openedAt;
     if (trace::as<trace::ClientDisconnected>(record)->unresumedSession && openedAt <= deadline) {
         expiry.triedServers.insert(record.node);
         expiry.lastAttemptAt = std::max(expiry.lastAttemptAt, std::min(record.at, deadline));
     }
 
-    for (const ReceivedRequest& request : m_pending.aborted())
+    for (const ReceivedRequest& request : m_sessions.pendingRequests().aborted())
         expiry.waitingTime = std::max(expiry.waitingTime, record.at - request.receivedAt);
 }
 

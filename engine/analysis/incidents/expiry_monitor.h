@@ -9,12 +9,10 @@ namespace qs::analysis {
 
 class ExpiryMonitor {
 public:
-    /// Requires: `sessions`, `pending` and `processes` apply each record first.
-    ExpiryMonitor(const trace::EnsembleSettings& settings, const SessionDirectory& sessions,
-                  const PendingRequests& pending, const ProcessMonitor& processes, SymptomSink& sink);
+    /// Requires: `sessions` and `processes` apply each record first.
+    ExpiryMonitor(const trace::EnsembleSettings& settings, const ClientDirectory& sessions,
+                  const ProcessMonitor& processes, SymptomSink& sink);
 
-    /// Returns the events that apply() needs.
-    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
 
 private:
@@ -32,8 +30,7 @@ private:
     void addEvidence(Expiry& expiry, VirtualTime deadline, const trace::Record& record, Phrase reason) const;
 
     const trace::EnsembleSettings& m_settings;
-    const SessionDirectory& m_sessions;
-    const PendingRequests& m_pending;
+    const ClientDirectory& m_sessions;
     const ProcessMonitor& m_processes;
     SymptomSink& m_sink;
     std::map<NodeId, std::uint64_t> m_lastSessionTick;  ///< The record of each node's last check for expired sessions.

@@ -39,7 +39,10 @@ std::string programOf(const ClientProcess& client) {
 /// Returns the owner of `count` earlier failures and another one. It has no PID if they are those of several processes.
 ClientProcess commonOwner(const ClientProcess& earlier, std::uint64_t count, const ClientProcess& latest) {
     ClientProcess out = latest.process();
-    if (count > 0 && earlier.processId != latest.processId) out.processId = 0;
+    if (count > 0 && earlier.processId != latest.processId) {
+        out.processId = 0;
+        out.label.clear();
+    }
     return out;
 }
 
@@ -80,11 +83,10 @@ std::optional<Refusals> refusalOf(const Text& reason, Zxid lastZxid) {
 
 }  // namespace
 
-FailureMonitor::FailureMonitor(const trace::EnsembleSettings& settings, const SessionDirectory& sessions,
-                               const PendingRequests& pending, SymptomSink& sink)
+FailureMonitor::FailureMonitor(const trace::EnsembleSettings& settings, const ClientDirectory& sessions,
+                               SymptomSink& sink)
     : m_settings(settings),
       m_sessions(sessions),
-      m_pending(pending),
       m_refusals(sink, MaxAttemptPause),
       m_failures(sink, MaxAttemptPause) {}
 
@@ -118,9 +120,11 @@ void FailureMonitor::onResponse(const trace::Record& record, const trace::Client
     const bool isSasl = response.opcode == std::to_underlying(codec::Opcode::Sasl);
     if (isSasl && m_settings.coverage.isComplete())
         return addRefusal(record, makeText<Phrase::SaslUnsupported>(), m_sessions.ownerOf(response.session));
-    if (!m_pending.answered() || isHousekeeping(response.opcode)) return;
+    if (!m_sessions.pendingRequests().answered() || isHousekeeping(response.opcode)) return;
 
-    const auto describe = [&] { return describeEnded(*m_pending.answered(), record, m_sessions, tables); };
+    const auto describe = [&] {
+        return describeEnded(*m_sessions.pendingRequests().answered(), record, m_sessions, tables);
+    };
     if (response.oversizedBytes != 0) m_dropped.add(response.connection, describe());
 
     const tree::ErrorCode error = m_sessions.errorOfResponse(response);
@@ -146,7 +150,8 @@ void FailureMonitor::onDisconnected(const trace::Record& record, const trace::Cl
         addFailures(*request, request->receivedAt, 1);
 
     const TracedSession* session = m_sessions.find(gone.session ? gone.session : gone.unresumedSession);
-    const ClientProcess& client = session ? session->client : m_sessions.closedConnection().client;
+    ClientProcess client = m_sessions.justClosed().empty() ? ClientProcess() : m_sessions.justClosed().front().client;
+    if (session) client = session->client;
     addRefusal(record, reason, client);
     if (reason.phrase != Phrase::ServerClosed) return;
 

@@ -8,9 +8,8 @@ namespace qs::analysis {
 
 class FailureMonitor {
 public:
-    /// Requires: `sessions` and `pending` apply each record first.
-    FailureMonitor(const trace::EnsembleSettings& settings, const SessionDirectory& sessions,
-                   const PendingRequests& pending, SymptomSink& sink);
+    /// Requires: `sessions` applies each record first.
+    FailureMonitor(const trace::EnsembleSettings& settings, const ClientDirectory& sessions, SymptomSink& sink);
 
     /// Returns the events that apply() needs.
     static trace::EventTypeSet eventTypes();
@@ -39,8 +38,7 @@ private:
     void addFailures(const TracedRequest& last, VirtualTime start, std::uint64_t count);
 
     const trace::EnsembleSettings& m_settings;
-    const SessionDirectory& m_sessions;
-    const PendingRequests& m_pending;
+    const ClientDirectory& m_sessions;
     DroppedResponses m_dropped;
     std::map<std::string, Streak> m_streaks;  ///< By program.
     std::map<NodeId, TurnedAway> m_turnedAway;

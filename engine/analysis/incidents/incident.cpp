@@ -19,6 +19,7 @@ constexpr VirtualTime MaxRepetitionPause = VirtualTime::ofMs(30'000);
 /// Tells apart the symptoms of one type that begin at the same time on the same node.
 std::string distinctionOf(const Symptom& symptom) {
     if (const auto* expiry = symptom.as<Expiry>()) return toString(expiry->session);
+    if (const auto* disruption = symptom.as<Disruption>()) return toString(disruption->session);
     if (const auto* herd = symptom.as<Herd>()) return std::string(tree::toString(herd->event));
     if (const auto* growth = symptom.as<Growth>())
         return fmt::format("{} {}", growth->client.key(), static_cast<int>(growth->resource));
@@ -45,11 +46,12 @@ std::string subjectOf(const Cause& cause, const Effect& effect) {
     if (cause.kind == CauseKind::Election) return fmt::format("outage {}", cause.start.us);
 
     const auto* expiry = effect.symptom.as<Expiry>();
-    if (!expiry || cause.node) return fmt::format("{} {}", cause.kind, cause.node);
+    const auto* disruption = effect.symptom.as<Disruption>();
+    if ((!expiry && !disruption) || cause.node) return fmt::format("{} {}", cause.kind, cause.node);
 
     // Whether a client returns is known only later, and must not change the groups.
     const CauseKind kind = cause.kind == CauseKind::ClientLate ? CauseKind::ClientLeft : cause.kind;
-    return fmt::format("{} {}", kind, expiry->client.key());
+    return fmt::format("{} {}", kind, (expiry ? expiry->client : disruption->client).key());
 }
 
 std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) {
@@ -61,6 +63,11 @@ std::vector<Subject> subjectsOf(const Effect& effect, VirtualTime reactionTime) 
 
     if (symptom.as<Outage>())
         out.push_back({subjectOf({.kind = CauseKind::Election, .start = symptom.start}, effect), period});
+    if (const auto* expiry = symptom.as<Expiry>()) out.push_back({toString(expiry->session), period});
+    const auto* disruption = symptom.as<Disruption>();
+    if (disruption && std::ranges::contains(disruption->holdings, Claim::End::Expired, &Holding::end))
+        out.push_back({toString(disruption->session), period});
+
     if (effect.causes.empty()) {
         out.push_back({fmt::format("unexplained {}", symptom.detail.index()), period});
         return out;
@@ -143,13 +150,12 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
     // A cause shows within a tick of its command. Without one, there is no telling which command it was.
     period.start = period.start - (causes.empty() ? reactionTime : tick);
 
-    const bool hasExpiry =
-        std::ranges::any_of(incident.effects, [](const Effect& each) { return each.symptom.as<Expiry>(); });
-    const bool blamesOnlyClient =
-        incident.mainEffect().symptom.as<Expiry>() && causes.size() == 1 && !causes.front().node;
+    const auto isOfClient = [](const Effect& each) { return isOneOf<Expiry, Disruption>(each.symptom.detail); };
+    const bool concernsClient = std::ranges::any_of(incident.effects, isOfClient);
+    const bool blamesOnlyClient = isOfClient(incident.mainEffect()) && causes.size() == 1 && !causes.front().node;
     for (const Symptom* fault : injected) {
         const bool targetsClient = fault->as<FaultCommand>()->targetsClient;
-        if (targetsClient ? !hasExpiry : blamesOnlyClient) continue;
+        if (targetsClient ? !concernsClient : blamesOnlyClient) continue;
 
         // A command has one symptom for each node or link.
         const auto isSame = [fault](const Symptom& each) {
@@ -159,6 +165,31 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
         if (period.overlaps(*fault) && std::ranges::none_of(incident.injectedFaults, isSame))
             incident.injectedFaults.push_back(*fault);
     }
+}
+
+void addDisconnectedClients(Incident& incident, const std::vector<const Symptom*>& disconnects) {
+    Disconnects& all = incident.disconnected;
+    for (const Symptom* each : disconnects) {
+        const auto explains = [each](const Effect& effect) {
+            const Symptom& symptom = effect.symptom;
+            const bool isAtServer = symptom.as<Outage>() || (symptom.as<Lag>() && symptom.node == each->node);
+            return isAtServer && Period{symptom.start - ExitReportDelay, symptom.end}.overlaps(*each);
+        };
+        if (std::ranges::none_of(incident.effects, explains)) continue;
+
+        all.hasMore = all.hasMore || each->as<Disconnects>()->hasMore;
+        for (const ClientProcess& client : each->as<Disconnects>()->clients)
+            if (!std::ranges::contains(all.clients, client.handle(), &ClientProcess::handle))
+                all.clients.push_back(client);
+    }
+}
+
+IncidentKind kindOf(const Disruption& disruption) {
+    const Holding& holding = disruption.mainHolding();
+    if (holding.lostAt.isNever()) return IncidentKind::HolderDisconnected;
+
+    const bool isHandover = holding.role != Holding::Role::Registration && disruption.hasChangedHands(holding);
+    return isHandover ? IncidentKind::Handover : IncidentKind::ZnodeLost;
 }
 
 }  // namespace
@@ -175,6 +206,7 @@ IncidentKind kindOf(const Effect& effect) {
     if (symptom.as<DataLoss>()) return IncidentKind::DataLoss;
     if (symptom.as<Downtime>()) return IncidentKind::FailedStart;
     if (symptom.as<Expiry>()) return IncidentKind::SessionExpired;
+    if (const auto* disruption = symptom.as<Disruption>()) return kindOf(*disruption);
     if (symptom.as<SlowRequests>()) return IncidentKind::SlowRequests;
     if (symptom.as<Lag>()) return IncidentKind::ServerBehind;
     if (symptom.as<Misconfiguration>()) return IncidentKind::Misconfiguration;
@@ -186,18 +218,18 @@ IncidentKind kindOf(const Effect& effect) {
 
 std::string_view toString(IncidentKind kind) {
     return enumName(kind, {"data-loss", "no-quorum", "leader-changed", "no-leader", "failed-start", "misconfiguration",
-                           "session-expired", "slow-requests", "server-behind", "herd", "growth", "refusals",
-                           "failed-requests", "gap"});
+                           "session-expired", "handover", "znode-lost", "holder-disconnected", "slow-requests",
+                           "server-behind", "herd", "growth", "refusals", "failed-requests", "gap"});
 }
 
 std::string_view toString(CauseKind kind) {
-    return enumName(
-        kind,
-        {"crashed",           "stopped",          "not-running", "disk-full",    "out-of-memory",   "damaged-data",
-         "bad-configuration", "peer-unreachable", "stalled",     "slow-disk",    "epoch-exhausted", "slow-link",
-         "failed-link",       "connection-reset", "distance",    "unreachable",  "sync-timeout",    "join-rejected",
-         "members-changed",   "election",         "queue",       "large-writes", "client-silent",   "client-left",
-         "client-late",       "forced-expiry"});
+    return enumName(kind,
+                    {"crashed",         "stopped",           "not-running",      "disk-full",        "out-of-memory",
+                     "damaged-data",    "bad-configuration", "peer-unreachable", "stalled",          "slow-disk",
+                     "epoch-exhausted", "slow-link",         "failed-link",      "connection-reset", "distance",
+                     "unreachable",     "sync-timeout",      "join-rejected",    "members-changed",  "election",
+                     "queue",           "large-writes",      "client-silent",    "client-left",      "client-late",
+                     "forced-expiry",   "connection-closed", "session-closed",   "resigned",         "znode-deleted"});
 }
 
 const Effect* Incident::expiryOf(SessionId session) const {
@@ -205,6 +237,51 @@ const Effect* Incident::expiryOf(SessionId session) const {
         return each.symptom.as<Expiry>() && each.symptom.as<Expiry>()->session == session;
     });
     return found == effects.end() ? nullptr : &*found;
+}
+
+std::vector<const Effect*> Incident::disruptions() const {
+    std::vector<const Effect*> out;
+    for (const Effect& effect : effects)
+        if (effect.symptom.as<Disruption>()) out.push_back(&effect);
+
+    std::ranges::stable_sort(out, {}, [](const Effect* each) {
+        const Holding& holding = each->symptom.as<Disruption>()->mainHolding();
+        return std::tuple(holding.lostAt.isNever(), holding.role, kindOf(*each));
+    });
+    return out;
+}
+
+std::vector<std::string_view> Incident::paths() const {
+    std::vector<std::string_view> out;
+    for (const Effect& effect : effects) {
+        const Symptom& symptom = effect.symptom;
+        if (const auto* expiry = symptom.as<Expiry>()) out.append_range(expiry->ephemerals);
+        if (const auto* herd = symptom.as<Herd>()) out.push_back(herd->path);
+        if (const auto* slow = symptom.as<SlowRequests>()) out.push_back(slow->slowest.path);
+        if (const auto* failed = symptom.as<FailedRequests>()) out.push_back(failed->path);
+        if (const auto* disruption = symptom.as<Disruption>())
+            for (const Holding& holding : disruption->holdings)
+                out.push_back(holding.znode);
+    }
+    std::erase(out, std::string_view());
+    return out;
+}
+
+std::vector<const ClientProcess*> Incident::clients() const {
+    std::vector<const ClientProcess*> out;
+    for (const ClientProcess& client : disconnected.clients)
+        out.push_back(&client);
+
+    for (const Effect& effect : effects) {
+        const auto addClient = [&out](const auto& detail) {
+            if constexpr (requires { detail.client; }) out.push_back(&detail.client);
+        };
+        std::visit(addClient, effect.symptom.detail);
+        if (const auto* disruption = effect.symptom.as<Disruption>())
+            for (const Holding& holding : disruption->holdings)
+                out.append_range(std::array{&holding.successor, &holding.deleter});
+    }
+    return out;
 }
 
 bool hasIncidents(Protocol protocol) {
@@ -234,14 +311,18 @@ std::vector<Incident> findIncidents(std::span<const Symptom> symptoms, const tra
     }
 
     std::vector<const Symptom*> injected;
-    for (const Symptom& symptom : symptoms)
+    std::vector<const Symptom*> disconnects;
+    for (const Symptom& symptom : symptoms) {
         if (symptom.as<FaultCommand>()) injected.push_back(&symptom);
+        if (symptom.as<Disconnects>()) disconnects.push_back(&symptom);
+    }
 
     std::vector<Incident> out;
     for (auto& [group, incident] : byGroup) {
         chooseMainEffect(incident, covered.end);
         incident.alsoPresent = diagnosis.faultsBeside(incident.effects);
         addInjectedFaults(incident, injected, settings.timeLimits.tick, diagnosis.reactionTime());
+        addDisconnectedClients(incident, disconnects);
         out.push_back(std::move(incident));
     }
     return out;

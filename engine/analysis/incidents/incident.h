@@ -42,6 +42,11 @@ enum class CauseKind : std::uint8_t {
     ClientLeft,    ///< It disconnected, and has not returned.
     ClientLate,    ///< It disconnected, and returned after the expiry.
     ForcedExpiry,
+    // The client of a Disruption.
+    ConnectionClosed,  ///< Its connection ended, and no fault of the servers explains that.
+    SessionClosed,
+    Resigned,
+    ZnodeDeleted,  ///< Another process deleted its znode.
 };
 
 struct Cause {
@@ -71,8 +76,8 @@ struct Cause {
 };
 
 struct Effect {
-    /// An Outage, the Downtime of a failed start, an Expiry, SlowRequests, Lag, DataLoss, Misconfiguration, Herd,
-    /// Growth, Refusals, FailedRequests or Gap.
+    /// An Outage, the Downtime of a failed start, an Expiry, a Disruption, SlowRequests, Lag, DataLoss,
+    /// Misconfiguration, Herd, Growth, Refusals, FailedRequests or Gap.
     Symptom symptom;
     /// All of these have contributed, the latest first. Empty if the cause is unknown, and for the last seven types,
     /// which need no further explanation.
@@ -94,6 +99,9 @@ enum class IncidentKind : std::uint8_t {
     FailedStart,
     Misconfiguration,
     SessionExpired,
+    Handover,   ///< A lock or a leadership has passed to another process.
+    ZnodeLost,  ///< One of those was lost without a successor, or a registration has vanished.
+    HolderDisconnected,
     SlowRequests,
     ServerBehind,
     Herd,
@@ -119,6 +127,7 @@ struct Incident {
     std::vector<Cause> alsoPresent = {};
     /// The FaultCommand symptoms of the same time, oldest first.
     std::vector<Symptom> injectedFaults = {};
+    Disconnects disconnected = {};  ///< The clients that lost their connections in an outage or with a lagging server.
     bool isRollingRestart = false;  ///< All effects are the expected ones of restarting one server at a time.
 
     const Effect& mainEffect() const { return effects.front(); }
@@ -126,6 +135,12 @@ struct Incident {
     bool isOngoing() const { return end.isNever(); }
     /// Returns the effect for the expiry of this session, or null.
     const Effect* expiryOf(SessionId session) const;
+    /// Returns the Disruption effects, the worst first.
+    std::vector<const Effect*> disruptions() const;
+    /// Returns the znodes and the locks that its effects concern.
+    std::vector<std::string_view> paths() const;
+    /// Returns the clients that its effects concern, or that it has disconnected.
+    std::vector<const ClientProcess*> clients() const;
 };
 
 /// Whether ensembles of this protocol have incidents. They need a leader and sessions.

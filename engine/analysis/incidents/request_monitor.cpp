@@ -19,13 +19,13 @@ constexpr std::int64_t MinGrowthPercent = 25;
 
 }  // namespace
 
-RequestMonitor::RequestMonitor(const SessionDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink)
+RequestMonitor::RequestMonitor(const ClientDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink)
     : m_sessions(sessions), m_ensemble(ensemble), m_slowRequests(sink, MaxRequestPause) {}
 
 void RequestMonitor::apply(const trace::Record& record, TableView tables) {
-    if (const tree::Txn* txn = trace::as<trace::Applied>(record) ? m_sessions.newTxn() : nullptr) {
+    for (const trace::TxnRef txn : m_sessions.newTxns()) {
         ++m_committed.txnCount;
-        m_committed.byteCount += trace::contentSize(*txn);
+        m_committed.byteCount += trace::contentSize(*tables.txn(txn));
     }
 
     const bool concernsRequests =
@@ -35,13 +35,12 @@ void RequestMonitor::apply(const trace::Record& record, TableView tables) {
         return;
     }
 
-    m_pending.apply(record);
     remember(record);
-    if (m_pending.answered()) onEnded(*m_pending.answered(), record, tables);
-    for (const ReceivedRequest& request : m_pending.aborted())
+    if (m_sessions.pendingRequests().answered()) onEnded(*m_sessions.pendingRequests().answered(), record, tables);
+    for (const ReceivedRequest& request : m_sessions.pendingRequests().aborted())
         onEnded(request, record, tables);
 
-    if (m_pending.all().empty()) m_firstSeq = 0;
+    if (m_sessions.pendingRequests().all().empty()) m_firstSeq = 0;
 }
 
 void RequestMonitor::remember(const trace::Record& record) {
@@ -118,10 +117,10 @@ void RequestMonitor::check(VirtualTime now, TableView tables) {
     m_throughput.push_back(m_committed);
 
     const auto callSeqOf = [](const auto& each) { return each.second.callSeq; };
-    const auto oldest = std::ranges::min_element(m_pending.all(), {}, callSeqOf);
-    if (oldest != m_pending.all().end()) {
+    const auto oldest = std::ranges::min_element(m_sessions.pendingRequests().all(), {}, callSeqOf);
+    if (oldest != m_sessions.pendingRequests().all().end()) {
         const ReceivedRequest& request = oldest->second;
-        m_firstSeq = std::max(m_firstSeq, request.callSeq);
+        if (m_firstSeq != 0) m_firstSeq = std::max(m_firstSeq, request.callSeq);
 
         if (now - request.receivedAt >= SlowRequestTime) {
             SlowRequests& slow = m_slowRequests.add({}, {}, request.receivedAt, VirtualTime::never());

@@ -10,13 +10,12 @@ namespace qs::analysis {
 class RequestMonitor {
 public:
     /// Requires: `sessions` and `ensemble` apply each record first.
-    RequestMonitor(const SessionDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink);
+    RequestMonitor(const ClientDirectory& sessions, const EnsembleMonitor& ensemble, SymptomSink& sink);
 
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now, TableView tables);
     /// Fills in the requests that have ended since the last call.
     void addLatenciesTo(Sample& sample);
-    const PendingRequests& pending() const { return m_pending; }
 
 private:
     /// What the servers had committed up to a check.
@@ -33,9 +32,8 @@ private:
     /// Makes the request the slowest of its symptom.
     void setSlowest(SlowRequests& slow, TracedRequest request);
 
-    const SessionDirectory& m_sessions;
+    const ClientDirectory& m_sessions;
     const EnsembleMonitor& m_ensemble;
-    PendingRequests m_pending;
     /// The records since the oldest pending request, as far as they fit. They give its critical path. Record `seq` is
     /// at `seq % size()`, and the size is a power of two.
     std::vector<trace::Record> m_records = std::vector<trace::Record>(1);

@@ -56,6 +56,7 @@ bool isPartOfRestart(const Symptom& symptom, Period restart, const TimeLimits& l
 
     const bool isBrief = symptom.end - symptom.start < limits.initTimeout();
     if (isOneOf<Outage, SlowRequests>(symptom.detail)) return isBrief;
+    if (const auto* disruption = symptom.as<Disruption>()) return disruption->mainHolding().lostAt.isNever();
     return isOneOf<Downtime, Lag>(symptom.detail);
 }
 

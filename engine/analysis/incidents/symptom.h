@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/analysis/history/critical_path.h"
+#include "engine/analysis/lock_queue.h"
 
 namespace qs::analysis {
 
@@ -126,6 +127,8 @@ struct Outage {
 /// The leader expired a session. The node is the session's last server, or None if it is unknown. The symptom covers
 /// the session's timeout.
 struct Expiry {
+    static constexpr std::size_t MaxEphemerals = 200;
+
     SessionId session = {};
     ClientProcess client = {};
     VirtualTime timeout = {};           ///< 0 if it is unknown.
@@ -145,11 +148,70 @@ struct Expiry {
     bool knowsOtherServers = false;  ///< The client has also connected to a server other than its last, at any time.
     VirtualTime returnedAt = VirtualTime::never();  ///< When the client learned that the session had expired.
     std::uint64_t ephemeralCount = 0;
-    std::string firstEphemeral = {};
+    std::vector<std::string> ephemerals = {};  ///< The first MaxEphemerals of them.
     /// False if logs might have missed a fault of the servers that would explain the expiry.
     bool areServersObserved = true;
     std::uint64_t count = 1;  ///< More than 1 if it stands for the following expiries of a flood in a log.
 };
+/// Something that a client had through an ephemeral znode, and what became of it.
+struct Holding {
+    enum class Role : std::uint8_t { Leadership, Lock, Registration };
+
+    Role role = Role::Registration;
+    std::string path = {};  ///< The path of the lock or election, or else `znode`.
+    std::string znode = {};
+    VirtualTime since = {};
+    Claim::End end = Claim::End::None;
+    VirtualTime lostAt = VirtualTime::never();
+    ClientProcess deleter = {};    ///< For Claim::End::Deleted.
+    bool wasKnownToClient = true;  ///< False if the client had already disconnected when it got the lock.
+    bool wasWatched = false;       ///< Another process was notified of the loss.
+    ClientProcess successor = {};  ///< It can be the same process again.
+    VirtualTime takenOverAt = VirtualTime::never();
+};
+
+/// A session was disconnected while it held a lock or a leadership, or it lost one of those or a registration. The node
+/// is the server from which it was disconnected, or None.
+struct Disruption {
+    static constexpr std::size_t MaxHoldings = 50;
+
+    SessionId session = {};
+    ClientProcess client = {};
+    std::vector<Holding> holdings = {};  ///< In the order of their roles. Never empty.
+
+    VirtualTime disconnectedAt = VirtualTime::never();
+    VirtualTime timeout = {};  ///< Set with `disconnectedAt`, like the next two fields.
+    bool wasDisconnectedByServer = false;
+    Text closeReason = {};  ///< Empty if the server died, or had not noticed anything when the client resumed.
+    VirtualTime resumedAt = VirtualTime::never();
+    VirtualTime closedAt = VirtualTime::never();  ///< When the client closed the session.
+    /// When the client could know of a loss that it had not caused itself.
+    VirtualTime awareAt = VirtualTime::never();
+    /// When the same program was started again. That shows that the process had exited.
+    VirtualTime restartedAt = VirtualTime::never();
+
+    /// Returns the most important lock or leadership that was lost, or else the most important holding.
+    const Holding& mainHolding() const {
+        const auto lost = std::ranges::find_if(holdings, [](const Holding& each) { return !each.lostAt.isNever(); });
+        return lost == holdings.end() || lost->role == Holding::Role::Registration ? holdings.front() : *lost;
+    }
+    bool hasChangedHands(const Holding& holding) const {
+        // Clients without a name may or may not be the same.
+        return !holding.takenOverAt.isNever() &&
+               (client.handle().empty() || holding.successor.handle() != client.handle());
+    }
+    /// Returns the time in which both the client and its successor may have acted as the holder of mainHolding(). It
+    /// has no end until the client is aware of its loss. Returns nullopt if there is no such time.
+    std::optional<Period> overlap() const {
+        const Holding& holding = mainHolding();
+        const bool isUnexpected = holding.end == Claim::End::Expired || holding.end == Claim::End::Deleted;
+        const Period both{holding.takenOverAt, std::min(awareAt, restartedAt)};
+        const bool wasExclusive = holding.role != Holding::Role::Registration && holding.wasKnownToClient;
+        return wasExclusive && isUnexpected && hasChangedHands(holding) && both.start < both.end ? std::optional(both)
+                                                                                                 : std::nullopt;
+    }
+};
+
 /// Requests took at least SlowRequestTime. The symptom has no node.
 struct SlowRequests {
     std::uint64_t writeCount = 0;
@@ -251,6 +313,14 @@ struct HeldRole {
 
     bool operator==(const HeldRole&) const = default;
 };
+/// The node closed the connections of these clients, or they left it for another server before it noticed.
+struct Disconnects {
+    static constexpr std::size_t MaxClients = 50;
+
+    std::vector<ClientProcess> clients = {};  ///< One entry for each process.
+    bool hasMore = false;
+};
+
 /// The supervisor stopped the cluster. Nothing after this moment is a symptom.
 struct Shutdown {};
 /// See trace::WallClockChanged.
@@ -262,7 +332,7 @@ struct Symptom {
     using Detail =
         std::variant<Downtime, Stall, SlowDisk, SlowLink, ConnectionReset, Distance, FailedJoins, Reconfiguration,
                      Outage, Expiry, SlowRequests, Lag, Herd, Growth, Refusals, FailedRequests, Gap, FaultCommand,
-                     Shutdown, ClockJump, Misconfiguration, HeldRole, DataLoss>;
+                     Shutdown, ClockJump, Misconfiguration, HeldRole, DataLoss, Disruption, Disconnects>;
 
     /// A detector reports a symptom again with the same ID when it changes. 0 until the first report.
     std::uint64_t id = 0;

@@ -23,6 +23,14 @@ struct Validator {
         return areFinite(
             {end, e.timeout, e.requestedTimeout, e.silence.start, e.silence.end, e.waitingTime, e.lastAttemptAt});
     }
+    bool operator()(const Disruption& e) const {
+        const auto isValid = [](const Holding& each) {
+            const bool isLost = each.end != Claim::End::None;
+            return each.role <= Holding::Role::Registration && each.end <= Claim::End::Expired &&
+                   !each.since.isNever() && isLost != each.lostAt.isNever();
+        };
+        return !e.holdings.empty() && !e.timeout.isNever() && std::ranges::all_of(e.holdings, isValid);
+    }
     bool operator()(const SlowRequests& e) const {
         const TracedRequest& request = e.slowest;
         const PathStep& step = e.bottleneck;
@@ -37,7 +45,7 @@ struct Validator {
     bool operator()(const Refusals& e) const { return e.reason <= RefusalReason::MalformedRequest; }
     bool operator()(const Misconfiguration& e) const { return node && e.peer; }
     bool operator()(const HeldRole& e) const { return node && e.role <= trace::Role::Observing; }
-    bool operator()(const OneOf<Gap, DataLoss> auto&) const { return static_cast<bool>(node); }
+    bool operator()(const OneOf<Gap, DataLoss, Disconnects> auto&) const { return static_cast<bool>(node); }
     bool operator()(const ClockJump& e) const {
         return e.startUnixMs >= 0 && e.startUnixMs <= trace::MemberReader::MaxMicroseconds / 1000;
     }

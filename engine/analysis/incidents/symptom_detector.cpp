@@ -20,6 +20,7 @@ VirtualTime roundDown(VirtualTime time, VirtualTime interval) {
 
 void SymptomDetector::restore(const trace::Checkpoint& checkpoint, TableView tables) {
     m_sessions.restore(checkpoint, tables);
+    m_holders.restore(checkpoint, tables);
 
     // The records in between are missing, so the times of the retained ones would suggest stalls.
     for (trace::Record record : checkpoint.retained) {
@@ -29,7 +30,6 @@ void SymptomDetector::restore(const trace::Checkpoint& checkpoint, TableView tab
         record.at = checkpoint.time;
         m_processes.apply(record, tables);
         m_ensemble.restore(record, tables);
-        m_usage.apply(record, tables);
         if (trace::as<trace::SitesChanged>(record)) m_links.apply(record, tables);
     }
 
@@ -53,16 +53,17 @@ void SymptomDetector::apply(const trace::Record& record, TableView tables) {
     const auto needs = [kind = record.event.index()]<class Monitor>(const Monitor&) {
         return EventTypesOf<Monitor>.contains(kind);
     };
-    if (needs(m_sessions)) m_sessions.apply(record, tables);
+    m_sessions.apply(record, tables);
     if (needs(m_processes)) m_processes.apply(record, tables);
     if (needs(m_links)) m_links.apply(record, tables);
     if (needs(m_disks)) m_disks.apply(record);
     if (needs(m_ensemble)) m_ensemble.apply(record, tables);
     if (needs(m_joins)) m_joins.apply(record, tables);
-    if (needs(m_usage)) m_usage.apply(record, tables);
+    m_usage.apply(record, tables);
     if (needs(m_commands)) m_commands.apply(record, tables);
     m_requests.apply(record, tables);
-    if (needs(m_expiries)) m_expiries.apply(record, tables);
+    m_expiries.apply(record, tables);
+    m_holders.apply(record, tables);
     if (needs(m_failures)) m_failures.apply(record, tables);
     applyClockJump(record);
 }
@@ -107,6 +108,7 @@ void SymptomDetector::check(VirtualTime now, TableView tables) {
     m_joins.check(now);
     m_failures.check(now);
     m_usage.check(now);
+    m_holders.check(now);
 
     if (now >= m_nextSample) {
         takeSample(now);

@@ -6,6 +6,7 @@
 #include "engine/analysis/incidents/disk_monitor.h"
 #include "engine/analysis/incidents/expiry_monitor.h"
 #include "engine/analysis/incidents/failure_monitor.h"
+#include "engine/analysis/incidents/holder_monitor.h"
 #include "engine/analysis/incidents/join_monitor.h"
 #include "engine/analysis/incidents/link_monitor.h"
 #include "engine/analysis/incidents/request_monitor.h"
@@ -39,16 +40,17 @@ private:
     const trace::EnsembleSettings m_settings;
     const std::optional<std::uint64_t> m_stopSeq;
     SymptomSink m_sink;
-    SessionDirectory m_sessions;
+    ClientDirectory m_sessions;
     ProcessMonitor m_processes{m_settings, m_sink};
     LinkMonitor m_links{m_settings, m_processes, m_sink};
     DiskMonitor m_disks{m_settings, m_processes, m_sink};
     EnsembleMonitor m_ensemble{m_settings, m_processes, m_sink};
     JoinMonitor m_joins{m_settings, m_processes, m_sink};
     RequestMonitor m_requests{m_sessions, m_ensemble, m_sink};
-    ExpiryMonitor m_expiries{m_settings, m_sessions, m_requests.pending(), m_processes, m_sink};
-    FailureMonitor m_failures{m_settings, m_sessions, m_requests.pending(), m_sink};
+    ExpiryMonitor m_expiries{m_settings, m_sessions, m_processes, m_sink};
+    FailureMonitor m_failures{m_settings, m_sessions, m_sink};
     UsageMonitor m_usage{m_sessions, m_sink};
+    HolderMonitor m_holders{m_sessions, m_sink};
     CommandMonitor m_commands{m_sink};
 
     std::optional<Symptom> m_clockJump;

@@ -15,7 +15,7 @@ void SymptomSink::report(Symptom& symptom) {
     }
 
     m_ongoing.erase(symptom.id);
-    if (isOneOf<Expiry, SlowRequests, Herd, Growth, Refusals, FailedRequests>(symptom.detail)) return;
+    if (isOneOf<Expiry, SlowRequests, Herd, Growth, Refusals, FailedRequests, Disruption>(symptom.detail)) return;
 
     constexpr std::size_t MaxEnded = 64;
     if (m_ended.size() == MaxEnded) m_ended.pop_front();

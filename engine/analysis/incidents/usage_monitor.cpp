@@ -46,54 +46,24 @@ std::int64_t znodeBalanceOf(const tree::TxnBody& body) {
 
 }  // namespace
 
-UsageMonitor::UsageMonitor(const SessionDirectory& sessions, SymptomSink& sink)
+UsageMonitor::UsageMonitor(const ClientDirectory& sessions, SymptomSink& sink)
     : m_sessions(sessions), m_sink(sink), m_herds(sink, MaxHerdPause) {}
 
-trace::EventTypeSet UsageMonitor::eventTypes() {
-    using namespace trace;
-    return EventTypeSet::of<Applied, WatchSet, WatchFired, WatchRemoved, ClientDisconnected, NodeKilled>();
-}
-
 void UsageMonitor::apply(const trace::Record& record, TableView tables) {
-    if (const auto* applied = trace::as<trace::Applied>(record)) {
-        m_applied[record.node.toByte()] = *applied;
-        if (const tree::Txn* txn = m_sessions.newTxn()) countZnodes(*txn);
-    } else if (const auto* set = trace::as<trace::WatchSet>(record)) {
-        Connection& connection =
-            m_connections.try_emplace(set->connection, Connection{record.node, set->session}).first->second;
-        connection.watches.emplace(tables.text(set->path).english, set->kind);
-    } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
-        onFired(record, *fired, tables);
-    } else if (const auto* removed = trace::as<trace::WatchRemoved>(record)) {
-        removeWatches(removed->connection, tables.text(removed->path).english,
-                      std::bind_front(tree::selects, removed->type));
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        m_connections.erase(gone->connection);
-    } else if (trace::as<trace::NodeKilled>(record)) {
-        std::erase_if(m_connections, [&record](const auto& each) { return each.second.server == record.node; });
-    }
+    for (const trace::TxnRef txn : m_sessions.newTxns())
+        countZnodes(*tables.txn(txn));
+    if (const auto* fired = trace::as<trace::WatchFired>(record)) onFired(record, *fired, tables);
 }
 
 // --- Watches ---------------------------------------------------------------------------------------------------------
 
-void UsageMonitor::removeWatches(ConnectionId id, const std::string& path,
-                                 const std::function<bool(tree::WatchKind)>& isRemoved) {
-    auto* connection = findValue(m_connections, id);
-    if (!connection) return;
-
-    auto& watches = connection->watches;
-    for (auto watch = watches.lower_bound({path, {}}); watch != watches.end() && watch->first == path;)
-        watch = isRemoved(watch->second) ? watches.erase(watch) : std::next(watch);
-}
-
 void UsageMonitor::onFired(const trace::Record& record, const trace::WatchFired& fired, TableView tables) {
     const std::string& path = tables.text(fired.path).english;
-    removeWatches(fired.connection, path, std::bind_front(tree::consumes, fired.type));
 
-    const trace::Applied& change = m_applied[record.node.toByte()];
+    const trace::TxnRef change = m_sessions.lastApplied(record.node);
     const ClientProcess& watcher = m_sessions.ownerOf(fired.session);
     Notified& notified =
-        m_notified.try_emplace(EventKey{change.zxid, fired.path, fired.type}, Notified{record.at, watcher})
+        m_notified.try_emplace(EventKey{tables.zxid(change), fired.path, fired.type}, Notified{record.at, watcher})
             .first->second;
     if (notified.watcher.key() != watcher.key()) notified.watcher = {};
     const bool isNewSession = notified.sessions.insert(fired.session).second;
@@ -107,7 +77,7 @@ void UsageMonitor::onFired(const trace::Record& record, const trace::WatchFired&
     if (notified.sessions.size() == MinHerdSize) ++herd.changeCount;
     if (notified.sessions.size() <= herd.sessionCount) return;
 
-    const tree::Txn* txn = tables.txn(change.txn);
+    const tree::Txn* txn = tables.txn(change);
     herd = {.path = path,
             .event = fired.type,
             .sessionCount = notified.sessions.size(),
@@ -144,20 +114,18 @@ void UsageMonitor::countZnodes(const tree::Txn& txn) {
     if (Usage* usage = usageOf(txn.session)) usage->counts[Resource::Znodes] += balance;
 }
 
-std::uint64_t UsageMonitor::recount() {
+void UsageMonitor::recount() {
     for (auto& [key, usage] : m_usages)
         usage.counts[Resource::Sessions] = usage.counts[Resource::Watches] = 0;
 
-    for (const auto& [id, session] : m_sessions.openSessions())
-        if (Usage* usage = usageOf(id)) ++usage->counts[Resource::Sessions];
+    for (const auto& [id, session] : m_sessions.openSessions()) {
+        Usage* usage = usageOf(id);
+        if (!usage) continue;
 
-    std::uint64_t watchCount = 0;
-    for (const auto& [id, connection] : m_connections) {
-        watchCount += connection.watches.size();
-        if (Usage* usage = usageOf(connection.session))
-            usage->counts[Resource::Watches] += std::ssize(connection.watches);
+        ++usage->counts[Resource::Sessions];
+        for (const ConnectionSpan& connection : session.connections)
+            usage->counts[Resource::Watches] += std::ssize(connection.activeWatches);
     }
-    return watchCount;
 }
 
 void UsageMonitor::begin(VirtualTime now) {
@@ -169,7 +137,8 @@ void UsageMonitor::begin(VirtualTime now) {
 }
 
 void UsageMonitor::sample(Sample& sample) {
-    sample.watchCount = recount();
+    recount();
+    sample.watchCount = m_sessions.watchCount();
     sample.sessionCount = m_sessions.openSessions().size();
 
     for (auto& [key, usage] : m_usages)

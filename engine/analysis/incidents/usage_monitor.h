@@ -11,10 +11,8 @@ namespace qs::analysis {
 class UsageMonitor {
 public:
     /// Requires: `sessions` applies each record first.
-    UsageMonitor(const SessionDirectory& sessions, SymptomSink& sink);
+    UsageMonitor(const ClientDirectory& sessions, SymptomSink& sink);
 
-    /// Returns the events that apply() needs.
-    static trace::EventTypeSet eventTypes();
     void apply(const trace::Record& record, TableView tables);
     void check(VirtualTime now);
     /// Makes what the clients have now the baseline of their growth.
@@ -23,11 +21,6 @@ public:
     void sample(Sample& sample);
 
 private:
-    struct Connection {
-        NodeId server;
-        SessionId session;
-        std::set<std::pair<std::string, tree::WatchKind>> watches = {};
-    };
     /// The event that one change sends: the server's last zxid, the path and the type.
     using EventKey = std::tuple<Zxid, trace::TextRef, tree::WatchEventType>;
     struct Notified {
@@ -52,17 +45,16 @@ private:
     };
 
     void onFired(const trace::Record& record, const trace::WatchFired& fired, TableView tables);
-    void removeWatches(ConnectionId id, const std::string& path, const std::function<bool(tree::WatchKind)>& isRemoved);
+
     void countZnodes(const tree::Txn& txn);
     Usage* usageOf(SessionId session);
-    /// Counts the sessions and watches of each process, and returns the total of the watches.
-    std::uint64_t recount();
+    /// Counts the sessions and watches of each process.
+    void recount();
     void follow(Usage& usage, Resource resource, VirtualTime now);
 
-    const SessionDirectory& m_sessions;
+    const ClientDirectory& m_sessions;
     SymptomSink& m_sink;
-    std::map<ConnectionId, Connection> m_connections;  ///< The open connections that have set a watch.
-    std::array<trace::Applied, NodeId::MaxTraceableId + 1> m_applied{};  ///< The last of each server.
+
     std::map<EventKey, Notified> m_notified;
     Bursts<std::string, Herd> m_herds;
     std::map<std::string, Usage> m_usages;  ///< By ClientProcess::key().

@@ -2,7 +2,7 @@
 // every message and timer. A log shows less, so the end of a log or a quiet period is never a symptom by itself.
 #pragma once
 
-#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/client_directory.h"
 #include "engine/analysis/incidents/incident_log.h"
 #include "engine/analysis/logs/server_logs.h"
 

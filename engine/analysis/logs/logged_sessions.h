@@ -1,7 +1,7 @@
 // Finds the sessions that the logs mention, and which of them have expired.
 #pragma once
 
-#include "engine/analysis/history/session_directory.h"
+#include "engine/analysis/client_directory.h"
 #include "engine/analysis/logs/log_evidence.h"
 
 namespace qs::analysis {

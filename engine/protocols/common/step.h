@@ -43,6 +43,7 @@ struct ClientOpened {
     bool isExternal = false;
     std::string address = "127.0.0.1";
     std::uint16_t port = 0;
+    std::string name = {};  ///< That of a built-in client of the simulator, for the trace.
 };
 struct ClientReceived {
     ConnectionId connection;

@@ -78,7 +78,7 @@ void Store::step(const Input& input, VirtualTime now, Effects& out) {
             [&](const Persisted& i) { onPersisted(i.id, out); },
             [&](const ClientOpened& i) {
                 m_connections[i.connection] = {};
-                emitEvent(out, trace::ClientConnected{i.connection, i.isExternal});
+                emitEvent(out, trace::ClientConnected{i.connection, i.isExternal}, Text(i.name));
             },
             [&](const ClientReceived& i) { onBytes(i.connection, i.bytes, out); },
             [&](const ClientClosed& i) { removeConnection(i.connection, makeText<Phrase::ClientClosed>(), out); },

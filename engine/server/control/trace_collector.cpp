@@ -335,9 +335,11 @@ void TraceCollector::writeNextRecord(Run& run) {
             field = mergedConnection(run.node, field);
         }
     };
-    if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
-        m_clients[{run.node, e->connection}] = {++m_lastClient};
-        e->external = !findInternalClient(run.node, e->connection);
+    auto* connected = std::get_if<trace::ClientConnected>(&record.event);
+    const InternalClient* connecting = connected ? findInternalClient(run.node, connected->connection) : nullptr;
+    if (connected) {
+        m_clients[{run.node, connected->connection}] = {++m_lastClient};
+        connected->external = !connecting;
     }
     if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) forgetClient(run.node, gone->connection);
     const auto* call = std::get_if<trace::ClientCall>(&record.event);
@@ -354,6 +356,7 @@ void TraceCollector::writeNextRecord(Run& run) {
         if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(ExternalRun), ordered.mapped()));
     }
     trace::visitFields(record.event, rename);
+    if (connecting) connected->peer = m_journal.internText(connecting->name);
     run.seqs.push_back(isAboutUnknownServer ? 0 : write(run, record));
     if (recipient) recipient->lastReceivedSeq = run.seqs.back();
 }

@@ -52,6 +52,7 @@ public:
     /// Registers an internal client (one in the collecting program) that is about to connect to `server` from `port`.
     /// Replaces any earlier registration for `name`. Unregistered connections are recorded as external clients.
     void registerClient(const std::string& name, NodeId server, std::uint16_t port) {
+        m_internalClients[name].name = name;
         m_internalClients[name].from = {server, port};
     }
     /// Records that a command triggers a step of the recipe client `name`. `cause` is the command's ID from addEvent().
@@ -246,6 +247,7 @@ private:
     std::deque<std::pair<NodeId, ConnectionId>> m_closedClients;  ///< The closed ones in m_clients, oldest first.
     std::uint32_t m_lastClient = 0;
     struct InternalClient {
+        std::string name;                       ///< set by registerClient()
         std::pair<NodeId, std::uint16_t> from;  ///< server and port; see registerClient()
         /// IDs of the commands passed to expectClientRequest(). Entries older than the client's last request are
         /// removed.

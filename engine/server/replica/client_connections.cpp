@@ -107,7 +107,7 @@ void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
     // Every connection has its address as an identity, without authenticating (zookeeper-protocol.md 9.4).
     c.identities = {{"ip", opened.address}};
     const bool hasSocket = opened.port != 0;
-    ctx.emitEvent(trace::ClientConnected{c.id, opened.isExternal}, hasSocket ? Text(c.address) : Text());
+    ctx.emitEvent(trace::ClientConnected{c.id, opened.isExternal}, Text(hasSocket ? c.address : opened.name));
 
     // The checkers must know that ACLs do not apply to this connection.
     if (ctx.config.validationOptions.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});

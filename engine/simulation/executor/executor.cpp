@@ -56,6 +56,11 @@ Response CommandExecutor::execute() {
     if (const std::string name = client ? clientWithSessionId(*client, m_target) : ""; !name.empty())
         return m_target.execute(command::withClient(m_command, name), m_source);
 
+    // The faults of a client outlast its session, and only its name leads to them.
+    const bool isSessionId = client && client->starts_with("0x") && parseSessionId(*client);
+    if (isSessionId && !command::injectsFault(m_command) && !m_target.client(*client).exists())
+        return Error{{}, unknownClientText(*client, m_target)};
+
     const auto runIfShared = [this](const auto& c) -> Response {
         if constexpr (requires { this->run(c); })
             return this->run(c);

@@ -172,7 +172,10 @@ void ClientNetwork::handle(const ClientToNodeDelivery& event) {
         link.isOpenAtNode = node.process.has_value();
         if (node.poweredOff) return;
         sendToClient(event.connection, link.isOpenAtNode ? ToClientEventKind::Opened : ToClientEventKind::Refused);
-        if (link.isOpenAtNode) m_nodes->feed(link.node, protocols::ClientOpened{event.connection, link.isExternal});
+        const protocols::ClientOpened opened{.connection = event.connection,
+                                             .isExternal = link.isExternal,
+                                             .name = link.isExternal ? std::string() : link.clientName};
+        if (link.isOpenAtNode) m_nodes->feed(link.node, opened);
     } else if (isOpen && event.kind == ToNodeEventKind::Bytes) {
         m_nodes->feed(link.node, protocols::ClientReceived{event.connection, event.bytes});
     } else if (isOpen) {

@@ -358,8 +358,9 @@ struct CloseClientConnection {
 struct NameClient {
     ConnectionId connection;
     std::string name;
-    std::int64_t processId = 0;  ///< The client's process, or 0 if it is unknown.
-    std::string program = {};    ///< What that process runs, such as "worker.py". Empty if `processId` is 0.
+    std::int64_t processId = 0;       ///< The client's process, or 0 if it is unknown.
+    std::string program = {};         ///< What that process runs, such as "worker.py". Empty if `processId` is 0.
+    std::uint32_t processNumber = 0;  ///< Unique among the processes of a run, or 0. See process_label.h.
     bool operator==(const NameClient&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "engine/base/overload.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/command/keywords.h"
+#include "engine/trace/command/process_label.h"
 #include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl.h"
 
@@ -38,6 +39,7 @@ std::string hex(std::string_view bytes) {
 std::string nameText(const NameClient& c) {
     std::string out = fmt::format("name conn {} {}", c.connection.value, c.name);
     if (c.processId != 0) out += fmt::format(" process {} {}", c.processId, quoteIfNeeded(c.program));
+    if (c.processNumber != 0) out += " label " + processLabel(c.processNumber);
     return out;
 }
 

@@ -7,6 +7,7 @@
 #include "engine/base/parse_integer.h"
 #include "engine/trace/command/keywords.h"
 #include "engine/trace/command/parser.h"
+#include "engine/trace/command/process_label.h"
 
 namespace qs::command {
 
@@ -200,6 +201,11 @@ Command Parser::nameClient() {
     if (!number(process.text, out.processId) || out.processId < 1 || out.processId > MaxProcessId)
         fail(process, makeText<Phrase::ExpectNumberInRange>(1, MaxProcessId));
     out.program = next("PROGRAM").text;
+    if (!consume("label")) return out;
+
+    const Token label = next("LABEL");
+    out.processNumber = processNumberOf(label.text);
+    if (out.processNumber == 0) fail(label, "LABEL");
     return out;
 }
 

@@ -338,9 +338,10 @@ QS_FIELDS(ServingStopped);
 struct ClientConnected {
     ConnectionId connection;
     bool external;
-    TextRef address = {};  ///< The client's IP address. Empty in the simulator.
+    /// The name of a built-in client, or the IP address of an external one. The simulator has no addresses.
+    TextRef peer = {};
 };
-QS_FIELDS(ClientConnected, connection, external, address);
+QS_FIELDS(ClientConnected, connection, external, peer);
 struct ClientDisconnected {
     ConnectionId connection;
     /// Null if the connection had no session. If the reason is Phrase::SessionExpired, the session that the client has
@@ -549,11 +550,12 @@ QS_FIELDS(ClusterStopping);
 struct SessionInherited {
     SessionId session;
     std::int32_t timeoutMs;
-    std::int64_t processId;  ///< The last three fields are those of command::NameClient.
+    std::int64_t processId;  ///< This field and the following ones are those of command::NameClient.
     TextRef name;
     TextRef program;
+    std::uint32_t processNumber = 0;
 };
-QS_FIELDS(SessionInherited, session, timeoutMs, processId, name, program);
+QS_FIELDS(SessionInherited, session, timeoutMs, processId, name, program, processNumber);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 

@@ -8,6 +8,7 @@
 
 #include "engine/base/parse_integer.h"
 #include "engine/trace/command/tokens.h"
+#include "engine/trace/recording/legacy_client_names.h"
 #include "engine/trace/recording/record_packer.h"
 
 namespace qs::trace {
@@ -21,6 +22,7 @@ constexpr std::uint32_t OnlyPackedVersion = 5;
 constexpr std::uint32_t DurationsVersion = 5;
 constexpr std::uint32_t RaftTimerRulesVersion = 6;
 constexpr std::uint32_t SlackVersion = 6;
+constexpr std::uint32_t ClientNamesVersion = 7;
 
 void copyBytes(Decoder& in, std::size_t count, std::string& out) {
     for (std::size_t i = 0; i < count; ++i)
@@ -318,6 +320,10 @@ void Migration::convertRecord(Record& record, SegmentTables& tables) const {
     const auto* issued = as<CommandIssued>(record);
     const TextDefinition* text = issued ? tables.find(issued->text) : nullptr;
     if (text && !text->entry.isParsed) tables.replace(text->ref, convertCommand(text->entry.text.english));
+}
+
+void Migration::convertSegment(Segment& segment) const {
+    if (m_version < ClientNamesVersion) addLegacyClientNames(segment);
 }
 
 std::string Migration::convertCommand(const std::string& text) const {

@@ -12,7 +12,7 @@
 namespace qs::trace {
 
 /// The format that this build writes.
-inline constexpr std::uint32_t RecordingVersion = 6;
+inline constexpr std::uint32_t RecordingVersion = 7;
 
 class Migration {
 public:
@@ -40,6 +40,8 @@ public:
     static std::string convertEvent(std::string_view bytes, VirtualTime time);
     /// Converts the values of a decoded record, and the text of its command. Requires: `tables` defines its texts.
     void convertRecord(Record& record, SegmentTables& tables) const;
+    /// Converts what needs all blocks of a segment.
+    void convertSegment(Segment& segment) const;
     /// Returns the command in the current syntax. A command that has this syntax is returned unchanged.
     std::string convertCommand(const std::string& text) const;
 

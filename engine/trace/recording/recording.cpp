@@ -199,6 +199,7 @@ Result<SegmentPtr> Recording::segment(std::size_t number) {
     }
     if (bytes->empty() || !isWanted(out->summary))
         return Error{fmt::format("byte {}", blocks.offset), "the file has changed since it was opened"};
+    m_migration.convertSegment(*out);
     return m_lastRead = std::move(out);
 }
 

@@ -1,7 +1,7 @@
 // A ScriptedEnsemble whose trace is applied to all accounts of clients.
 #pragma once
 
-#include "engine/analysis/expiry_tracker.h"
+#include "engine/analysis/request_tracker.h"
 #include "tests/support/scripted_ensemble.h"
 
 namespace qs::test {
@@ -16,19 +16,16 @@ struct AnalyzedEnsemble : ScriptedEnsemble {
     void flush() {
         const trace::Batch batch = takeBatch();
         for (const trace::Record& each : batch.records) {
-            faults.apply(each, tables());
-            clients.apply(each);
+            clients.apply(each, tables());
             requests.apply(each);
-            expiries.apply(each);
+
             responses.insert(responses.end(), requests.responses().begin(), requests.responses().end());
         }
-        expiries.advance(batch.endTime);
     }
 
-    analysis::ClientFaultHistory faults;
-    analysis::ClientIndex clients{tables()};
+    analysis::ClientDirectory clients{analysis::Retention::History};
     analysis::RequestTracker requests{clients, tables()};
-    analysis::ExpiryTracker expiries{clients, requests, faults, tables()};
+
     std::vector<analysis::RequestOutcome> responses;  ///< The outcomes of all requests of built-in clients.
 };
 

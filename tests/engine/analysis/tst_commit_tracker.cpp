@@ -1,7 +1,8 @@
 // Tests that a session counts as expired only once its expiry is committed.
 #include <QTest>
+#include <ranges>
 
-#include "engine/analysis/client_index.h"
+#include "engine/analysis/client_directory.h"
 #include "tests/support/simulated_ensemble.h"
 
 namespace tst_commit_tracker {
@@ -11,7 +12,7 @@ using namespace qs::analysis;
 
 namespace {
 
-/// An ensemble whose trace is applied to a ClientIndex.
+/// An ensemble whose trace is applied to a ClientDirectory.
 struct IndexedEnsemble : test::SimulatedEnsemble {
     using SimulatedEnsemble::SimulatedEnsemble;
 
@@ -19,11 +20,16 @@ struct IndexedEnsemble : test::SimulatedEnsemble {
         const trace::Batch batch = simulator.takeBatch();
         tables.append(batch);
         for (const trace::Record& record : batch.records)
-            clients.apply(record);
+            clients.apply(record, tables);
+    }
+
+    std::ptrdiff_t expiryCount() const {
+        return std::ranges::count(clients.endedSessions() | std::views::values, SessionEnd::Expired,
+                                  &TracedSession::end);
     }
 
     trace::Tables tables;
-    ClientIndex clients{tables};
+    ClientDirectory clients;
 };
 
 }  // namespace
@@ -40,12 +46,12 @@ private slots:
         ensemble.execute("cut leader<->all");
         ensemble.pass(30s);
         QCOMPARE(ensemble.clients.commits().proposedExpiries().size(), 1UZ);
-        QVERIFY(ensemble.clients.expiredSessions().empty());
+        QCOMPARE(ensemble.expiryCount(), 0);
 
         ensemble.execute("client amy: close");
         ensemble.pass(1s);
         QVERIFY(ensemble.clients.commits().proposedExpiries().empty());
-        QVERIFY(ensemble.clients.expiredSessions().empty());
+        QCOMPARE(ensemble.expiryCount(), 0);
     }
 
     void nextLeaderCommitsInheritedExpiry() {
@@ -55,11 +61,11 @@ private slots:
         ensemble.execute("hold ACK all->3");
         ensemble.execute("expire client amy");
         ensemble.pass(100ms);
-        QVERIFY(ensemble.clients.expiredSessions().empty());
+        QCOMPARE(ensemble.expiryCount(), 0);
 
         ensemble.execute("kill 3");
         ensemble.pass(2s);
-        QCOMPARE(ensemble.clients.expiredSessions().size(), 1UZ);
+        QCOMPARE(ensemble.expiryCount(), 1);
     }
 };
 

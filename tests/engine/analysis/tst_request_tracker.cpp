@@ -1,4 +1,4 @@
-// Tests RequestTracker, which matches responses to the requests of built-in clients and maps sessions to clients.
+// Tests RequestTracker, which matches responses to the requests of built-in clients.
 #include <QTest>
 
 #include "tests/engine/analysis/analyzed_ensemble.h"
@@ -23,28 +23,18 @@ private slots:
         QCOMPARE(ensemble.responses[1].request.path, std::string("/a"));
     }
 
-    void mapsSessionToOnlyPossibleClient() {
-        test::AnalyzedEnsemble ensemble;
-        ensemble.responds = false;
-        ensemble.execute("client ada: create /a x");
-        ensemble.execute("client bob: create /b x");
-        QCOMPARE(ensemble.requests.builtInClientNameOf(ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(ensemble.requests.builtInClientNameOf(ensemble.sessionOf("bob")), std::string("bob"));
-        QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{99}), std::string());
-    }
-
     /// An idle client also has a name, so views never have to show its session ID instead.
     void namesSessionBeforeFirstRequest() {
         test::AnalyzedEnsemble ensemble;
         ensemble.issue("client carl at 1");
         ensemble.issue("client ben at 1");
-        ensemble.openSession(ConnectionId{2}, SessionId{0x71}, false);
-        ensemble.openSession(ConnectionId{4}, SessionId{0x72}, false);
-        ensemble.openSession(ConnectionId{6}, SessionId{0x73}, false);
+        ensemble.openSession(ConnectionId{2}, SessionId{0x71}, "ben");
+        ensemble.openSession(ConnectionId{4}, SessionId{0x72}, "carl");
+        ensemble.openSession(ConnectionId{6}, SessionId{0x73});
         ensemble.flush();
 
-        QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{0x71}), std::string("carl"));
-        QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{0x72}), std::string("ben"));
+        QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{0x71}), std::string("ben"));
+        QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{0x72}), std::string("carl"));
         QCOMPARE(ensemble.requests.builtInClientNameOf(SessionId{0x73}), std::string());
     }
 
@@ -56,24 +46,6 @@ private slots:
             ensemble.execute(text);
         QCOMPARE(ensemble.requests.builtInClientNameOf(ensemble.sessionOf("ada")), std::string("ada"));
         QCOMPARE(ensemble.requests.builtInClientNameOf(ensemble.sessionOf("bob")), std::string("bob"));
-    }
-
-    /// Client ada opens a second session while a request of the first one is still pending.
-    void assignsNewSessionToClientWithoutSession() {
-        test::AnalyzedEnsemble ensemble;
-        ensemble.execute("client ada: create /a x");
-        ensemble.disconnect("ada");
-        for (const char* command : {"client ada: get /a", "client ada-2 at 1", "client ada-2: get /a"})
-            ensemble.issue(command);
-        const ConnectionId connection{20};
-        const SessionId session{0x99};
-        ensemble.openSession(connection, session, false);
-        ensemble.flush();
-        QCOMPARE(ensemble.requests.builtInClientNameOf(session), std::string("ada-2"));
-
-        ensemble.add(ensemble.Leader, trace::ClientCall{connection, session, 1, 4, ensemble.text("/a")});
-        ensemble.flush();
-        QCOMPARE(ensemble.requests.builtInClientNameOf(session), std::string("ada-2"));
     }
 
     /// A leaderless store has no global history. A client reads what its node has on disk, including all siblings.
@@ -156,7 +128,7 @@ private slots:
         test::AnalyzedEnsemble ensemble;
         const ConnectionId connection{51};
         const SessionId session{0x77};
-        ensemble.openSession(connection, session, true);
+        ensemble.openSession(connection, session);
         ensemble.add(ensemble.Leader, trace::ClientCall{connection, session, 1, 4, ensemble.text("/a")});
         ensemble.flush();
         QCOMPARE(ensemble.requests.externalName(session), std::string("client 1"));
@@ -166,7 +138,7 @@ private slots:
         const std::uint64_t response =
             ensemble.add(ensemble.Leader, trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
         ensemble.flush();
-        const auto last = ensemble.requests.history().lastRequest("billing", response);
+        const auto last = ensemble.requests.history().lastRequest(RequestHistory::keyOf(session), response);
         QCOMPARE(last->request.path, std::string("/a"));
         QVERIFY(!last->respondedAt.isNever());
         QVERIFY(ensemble.responses.empty());

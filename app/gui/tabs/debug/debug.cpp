@@ -9,12 +9,14 @@
 #include "app/gui/tabs/debug/fault_test/fault_test_page.h"
 #include "app/gui/tabs/debug/incidents/incidents_page.h"
 #include "app/gui/tabs/debug/incidents/report_page.h"
+#include "app/gui/tabs/debug/programs/fault_menu.h"
 #include "app/gui/tabs/debug/verdict_bar.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/empty_state.h"
+#include "app/gui/ui/widgets/page_button.h"
 #include "app/gui/ui/widgets/segmented_control.h"
 
 namespace qs::tabs {
@@ -44,6 +46,7 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
       m_search(ui::named(new QLineEdit, u"debugSearch"_s)),
       m_range(ui::named(new QComboBox, u"debugRange"_s)),
       m_address(new ConnectStringBar(context, m_hooks.host)),
+      m_faults(new FaultMenu(context)),
       m_notice(new SimulatorNotice(m_hooks.clusters)),
       m_verdict(new VerdictBar(context.run)),
       m_exportTask(m_hooks.history,
@@ -55,8 +58,12 @@ DebugTab::DebugTab(const model::ViewContext& context, DebugTabHooks hooks)
     rule->setBackgroundRole(QPalette::Mid);
     rule->setAutoFillBackground(true);
 
-    ui::vbox(this, ui::NoMargins, {createToolbar(), rule, m_notice, m_verdict})->setSpacing(0);
+    ui::vbox(this, ui::NoMargins, {createToolbar(), rule, m_notice, m_verdict, ui::Stretch{}})->setSpacing(0);
 
+    connect(m_notice->simulationButton(), &QPushButton::clicked, this, [this] {
+        m_wantsSimulation = true;
+        updateBars();
+    });
     connect(m_verdict, &VerdictBar::exportRequested, this, &DebugTab::exportFailure);
     connect(m_verdict, &VerdictBar::failureShown, this, [this] { showPage(Page::Programs); });
     connect(&context.run.index, &model::TraceIndex::updated, this, &DebugTab::followVerdict);
@@ -96,7 +103,8 @@ QWidget* DebugTab::createToolbar() {
     connect(m_range, &QComboBox::currentIndexChanged, this, &DebugTab::applyFilter);
 
     auto* toolbar = new QWidget;
-    ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Stretch{}, {m_address, 5}})->setSpacing(8);
+    ui::hbox(toolbar, {16, 0, 16, 0}, {m_switch, {m_search, 3}, m_range, ui::Stretch{}, {m_address, 5}, m_faults})
+        ->setSpacing(8);
 
     ui::followFont(toolbar, [this, toolbar] {
         toolbar->setFixedHeight(ui::scaled(ConnectStringBar::Height));
@@ -109,7 +117,8 @@ QWidget* DebugTab::createToolbar() {
 
 void DebugTab::fitSearchHint() {
     constexpr int IconsWidth = 60;
-    const QString hint = m_hooks.logs ? tr("Time, session ID or address") : tr("Time, session ID, zxid or path");
+    const QString hint =
+        m_hooks.logs ? tr("Time, session ID or address") : tr("Time, process, session ID, zxid or path");
     const bool fits = m_search->fontMetrics().horizontalAdvance(hint) + ui::scaled(IconsWidth) <= m_search->width();
     m_search->setPlaceholderText(fits ? hint : tr("Search"));
 }
@@ -132,8 +141,16 @@ QWidget* DebugTab::createPage(Page page) {
     if (!m_hasSessions) return createUnavailablePage();
 
     if (page == Page::Programs) {
-        auto* programs = new DebugPage(m_context, m_hooks.programs);
-        connect(programs, &DebugPage::explanationRequested, this, &DebugTab::explain);
+        auto* programs = new ProgramsPage(m_context, m_hooks.programs, *m_faults);
+        programs->setHistory(m_feed->summary());
+        connect(m_feed, &IncidentFeed::changed, programs,
+                [this, programs] { programs->setHistory(m_feed->summary()); });
+        connect(programs, &ProgramsPage::incidentRequested, this, [this](const std::string& id) {
+            m_search->clear();
+            showPage(Page::Incidents);
+            qobject_cast<IncidentsPage*>(m_pages.at(m_page))->select(id);
+        });
+        connect(programs, &ProgramsPage::explanationRequested, this, &DebugTab::explain);
         return programs;
     }
 
@@ -146,7 +163,7 @@ void DebugTab::showPage(Page page) {
     if (!m_pages.contains(page)) {
         m_pages[page] = createPage(page);
         m_pages[page]->hide();
-        static_cast<QBoxLayout*>(layout())->addWidget(m_pages[page], 1);
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->count() - 1, m_pages[page], 1);
     }
 
     const Page previous = std::exchange(m_page, page);
@@ -155,33 +172,36 @@ void DebugTab::showPage(Page page) {
     applyFilter();
 
     if (previous != page) m_pages[previous]->hide();
-    m_pages[page]->show();
     setFocusProxy(m_pages[page]);
     updateBars();
 }
 
 void DebugTab::updateBars() {
-    const bool showsEnsemble = m_hasSessions && m_page != Page::FaultTest;
-    const bool showsHistory = showsEnsemble && m_page == Page::Incidents;
-    m_feed->setActive(showsHistory && isVisible());
-    m_search->setVisible(showsEnsemble);
-    m_range->setVisible(showsHistory);
-
-    // Next to a remote ensemble, the simulator's address would look like one of its servers.
+    // Beside a remote ensemble, the simulation would look like that ensemble.
     const Capabilities& capabilities = m_context.live.capabilities();
     const bool isBesideRemote = capabilities.isInMemory && !m_hooks.clusters.remoteAddress().isEmpty();
-    m_address->setVisible(showsEnsemble && !capabilities.isReadOnly && !isBesideRemote);
-    m_address->setOffersCode(m_page == Page::Programs);
+    const bool isAboutEnsemble = m_hasSessions && m_page != Page::FaultTest;
+    const bool isWithheld = isAboutEnsemble && isBesideRemote && !m_wantsSimulation;
+    m_pages.at(m_page)->setVisible(!isWithheld);
 
-    const bool hasNotice = showsEnsemble && capabilities.isInMemory && (isBesideRemote || m_page == Page::Incidents);
-    if (hasNotice) m_notice->refresh();
+    const bool showsEnsemble = isAboutEnsemble && !isWithheld;
+    const bool showsPrograms = showsEnsemble && m_page == Page::Programs;
+    m_feed->setActive(showsEnsemble && isVisible());
+    m_search->setVisible(showsEnsemble);
+    m_range->setVisible(showsEnsemble && !showsPrograms);
+    m_faults->setVisible(showsPrograms && !capabilities.isReadOnly);
+    m_address->setVisible(showsEnsemble && !capabilities.isReadOnly && !isBesideRemote);
+    m_address->setOffersCode(showsPrograms);
+
+    const bool hasNotice = isAboutEnsemble && capabilities.isInMemory && (isBesideRemote || m_page == Page::Incidents);
+    if (hasNotice) m_notice->refresh(isWithheld);
     m_notice->setVisible(hasNotice);
     m_verdict->setVisible(showsEnsemble && m_hasSeenVerdict);
 
     // The window follows only while the tab is visible.
     if (!isVisible() || !m_hasSessions) return;
-    if (std::exchange(m_framedPage, m_page) != m_page)
-        m_hooks.setEnsembleShown(showsEnsemble, m_page == Page::Programs);
+    const std::pair framed(showsEnsemble, showsPrograms);
+    if (std::exchange(m_framed, framed) != framed) m_hooks.setEnsembleShown(showsEnsemble, showsPrograms);
 }
 
 void DebugTab::showEvent(QShowEvent* event) {
@@ -202,7 +222,7 @@ void DebugTab::applyFilter() {
     m_searchTimer.stop();
     QWidget* page = m_pages.at(m_page);
     if (auto* incidents = qobject_cast<IncidentsPage*>(page)) incidents->setFilter(filter());
-    if (auto* programs = qobject_cast<DebugPage*>(page)) programs->setFilter(filter().text);
+    if (auto* programs = qobject_cast<ProgramsPage*>(page)) programs->setFilter(filter().text);
 }
 
 void DebugTab::focusSearchField() {

@@ -3,11 +3,12 @@
 
 #include <QWidget>
 
-#include "app/gui/tabs/debug/debug_page.h"
 #include "app/gui/tabs/debug/incidents/history_query.h"
 #include "app/gui/tabs/debug/incidents/history_task.h"
+#include "app/gui/tabs/debug/programs/programs_page.h"
 #include "app/gui/tabs/debug/simulator_notice.h"
 #include "app/gui/ui/frame/tab.h"
+#include "app/gui/ui/widgets/searchable.h"
 #include "app/model/index/caption_causes.h"
 
 class QComboBox;
@@ -20,6 +21,7 @@ class SegmentedControl;
 namespace qs::tabs {
 
 class ConnectStringBar;
+class FaultMenu;
 class FaultTestSession;
 class IncidentFeed;
 class VerdictBar;
@@ -27,7 +29,7 @@ struct DebugTabState;
 
 /// Services that the main window provides to the tab.
 struct DebugTabHooks {
-    DebugHooks programs;
+    ProgramsHooks programs;
     ClusterHooks clusters;
     QString host;  ///< The ensemble's listen address for external clients.
     EarlierRuns earlierRuns;
@@ -80,12 +82,15 @@ private:
     QLineEdit* m_search;
     QComboBox* m_range;
     ConnectStringBar* m_address;
+    FaultMenu* m_faults;
     SimulatorNotice* m_notice;
     VerdictBar* m_verdict;
     std::map<Page, QWidget*> m_pages;  ///< Each is created on first use.
     Page m_page = Page::Incidents;
-    Page m_framedPage = Page::Incidents;  ///< The page for which the window has arranged its bars.
+    /// What the window was last told to show: the ensemble, and the time bar.
+    std::pair<bool, bool> m_framed{true, false};
     bool m_hasSeenVerdict = false;
+    bool m_wantsSimulation = false;  ///< The user has asked for it, although a remote ensemble is connected.
     HistoryTask m_exportTask;
     ui::SingleShotTimer m_searchTimer{this, &DebugTab::applyFilter};
 };

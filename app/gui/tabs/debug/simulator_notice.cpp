@@ -8,7 +8,10 @@ namespace qs::tabs {
 using namespace Qt::StringLiterals;
 
 SimulatorNotice::SimulatorNotice(ClusterHooks hooks)
-    : Notice(u"simulatorNotice"_s), m_hooks(std::move(hooks)), m_open(addButton(u"debugRealCluster"_s)) {
+    : Notice(u"simulatorNotice"_s),
+      m_hooks(std::move(hooks)),
+      m_open(addButton(u"debugRealCluster"_s)),
+      m_simulation(addButton(u"debugSimulation"_s, tr("Debug the simulation"))) {
     setContentsMargins(12, 6, 12, 6);
     connect(m_open, &QPushButton::clicked, this, [this] {
         if (m_cluster.isEmpty()) return m_hooks.startCluster();
@@ -16,8 +19,15 @@ SimulatorNotice::SimulatorNotice(ClusterHooks hooks)
     });
 }
 
-void SimulatorNotice::refresh() {
-    if (const QString remote = m_hooks.remoteAddress(); !remote.isEmpty()) {
+void SimulatorNotice::refresh(bool isWithheld) {
+    m_simulation->setVisible(isWithheld);
+    if (isWithheld) {
+        setMessage(
+            tr("Quorumscope cannot debug the ensemble at %1, because it records only the servers that it runs. To "
+               "learn what happened there, open the logs of its servers.")
+                .arg(abbreviated(m_hooks.remoteAddress())),
+            ui::Tone::Info);
+    } else if (const QString remote = m_hooks.remoteAddress(); !remote.isEmpty()) {
         setMessage(tr("This tab shows a simulation, not the ensemble at %1. Quorumscope can record only "
                       "the servers that it runs.")
                        .arg(abbreviated(remote)),

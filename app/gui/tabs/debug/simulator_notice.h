@@ -22,12 +22,14 @@ class SimulatorNotice : public ui::Notice {
 public:
     explicit SimulatorNotice(ClusterHooks hooks);
 
-    /// Looks for clusters again.
-    void refresh();
+    /// Looks for clusters again. `isWithheld` means that the tab does not show the simulation.
+    void refresh(bool isWithheld);
+    ui::PageButton* simulationButton() const { return m_simulation; }
 
 private:
     const ClusterHooks m_hooks;
     ui::PageButton* m_open;
+    ui::PageButton* m_simulation;
     QString m_cluster;  ///< The cluster that the button opens, or empty if it starts one.
 };
 

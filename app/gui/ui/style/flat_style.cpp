@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "app/common/strings/plain_text.h"
+#include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
@@ -395,9 +396,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             if (const auto* item = qstyleoption_cast<const QStyleOptionViewItem*>(option);
                 item && item->rect.height() < 2 * item->fontMetrics.height()) {
                 QStyleOptionViewItem shown = *item;
-                shown.text = elideCell(item->text, item->font,
-                                       subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1,
-                                       item->textElideMode);
+                shown.text = elideInColumn(
+                    item->text, *item, item->font,
+                    subElementRect(SE_ItemViewItemText, item, widget).width() - 2 * CellInset - 1, item->textElideMode);
                 return QProxyStyle::drawControl(element, &shown, painter, widget);
             }
             break;

@@ -150,7 +150,8 @@ void AutoReplay::noteSubjectOf(const trace::Record& record) {
 
 bool AutoReplay::isUserRequest(const trace::Record& record) const {
     const trace::ClientCall* call = asProgramRequest(record);
-    const analysis::ConnectionSpan* connection = call ? m_index.clientIndex().connection(call->connection) : nullptr;
+    const analysis::ConnectionSpan* connection =
+        call ? m_index.clientDirectory().connection(call->connection) : nullptr;
     if (!connection || connection->isExternal) return false;
 
     const bool isLoad = m_state.keepsWriting() && analysis::verbForOpcode(call->opcode) == command::ClientVerb::Set;

@@ -22,22 +22,20 @@ QStringList pathsAt(const QModelIndex& cell) {
 }  // namespace
 
 QStringList SessionRow::titles() {
-    return {tr("Client"), tr("Server", "a node"), tr("Session"), tr("Ephemerals"), tr("Watches"),
-            tr("State"),  tr("Process")};
+    return {tr("Client"), tr("Server", "a node"), tr("Session"), tr("Ephemerals")};
 }
 
 QVariant SessionRow::data(int column, int role) const {
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole && role != PathsRole) return {};
 
-    if (column != EphemeralsColumn && column != WatchesColumn) {
+    if (column != EphemeralsColumn) {
         if (role == PathsRole) return {};
-        if (column == StateColumn) return state;
+
         return QStringList{name, server, toQString(id)}.value(column);
     }
 
     // A short path often identifies the client, whereas a lock's path ends in a long sequence number.
-    QStringList paths = column == EphemeralsColumn ? ephemerals : watches;
-    paths.removeDuplicates();
+    QStringList paths = ephemerals;
     std::ranges::stable_sort(paths, {}, &QString::size);
     if (role == PathsRole) return paths;
 
@@ -60,9 +58,8 @@ SessionList::SessionList(QAbstractItemModel* sessions) {
     setContextMenuPolicy(Qt::CustomContextMenu);
 
     header()->setStretchLastSection(false);
-    header()->moveSection(SessionRow::ProcessColumn, 1);
-    for (const int column : {SessionRow::EphemeralsColumn, SessionRow::WatchesColumn})
-        header()->setSectionResizeMode(column, QHeaderView::Stretch);
+    header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    header()->setSectionResizeMode(SessionRow::EphemeralsColumn, QHeaderView::Stretch);
 
     connect(this, &QTreeView::customContextMenuRequested, this, &SessionList::openMenu);
     connect(this, &QTreeView::clicked, this, &SessionList::goToFirstPath);
@@ -75,16 +72,11 @@ void SessionList::goToFirstPath(const QModelIndex& cell) {
     if (!paths.isEmpty()) emit znodeRequested(paths.first());
 }
 
-/// Tooltips are enabled in the menu so that disabled items can explain why they are disabled.
 void SessionList::openMenu(QPoint position) {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setToolTipsVisible(true);
-    emit menuRequested(menu);
-    menu->addSeparator();
 
-    const QStringList paths = pathsAt(currentIndex().siblingAtColumn(SessionRow::EphemeralsColumn)) +
-                              pathsAt(currentIndex().siblingAtColumn(SessionRow::WatchesColumn));
+    const QStringList paths = pathsAt(currentIndex().siblingAtColumn(SessionRow::EphemeralsColumn));
     for (const QString& path : paths.mid(0, MaxListedPaths))
         menu->addAction(tr("Go to %1").arg(toButtonText(path)), this, [this, path] { emit znodeRequested(path); });
 

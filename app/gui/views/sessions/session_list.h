@@ -1,5 +1,5 @@
-// The list of sessions, for a run and for a remote ensemble alike. Clicking a path, pressing Enter or using the context
-// menu goes to a znode of the session.
+// The list of a remote ensemble's sessions. Clicking a path, pressing Enter or using the context menu goes to a znode
+// of the session.
 #pragma once
 
 #include <QCoreApplication>
@@ -9,7 +9,6 @@
 
 namespace qs::views {
 
-/// What every source knows about a session.
 struct SessionRow {
     Q_DECLARE_TR_FUNCTIONS(SessionRow)
 public:
@@ -18,25 +17,20 @@ public:
         ServerColumn,
         IdColumn,
         EphemeralsColumn,
-        WatchesColumn,
-        StateColumn,
-        ProcessColumn,
+
         ColumnCount
     };
-    /// A QStringList of the znode paths in an Ephemerals or Watches cell.
+    /// A QStringList of the znode paths in an Ephemerals cell.
     static constexpr int PathsRole = Qt::UserRole;
 
     static QStringList titles();
     SessionId key() const { return id; }
-    /// The Process column is empty.
     QVariant data(int column, int role) const;
 
     SessionId id = {};
     QString name = {};
     QString server = {};
-    QString state = {};
     QStringList ephemerals = {};
-    QStringList watches = {};
 };
 
 class SessionList : public QTreeView {
@@ -47,8 +41,6 @@ public:
 
 signals:
     void znodeRequested(const QString& path);
-    /// Lets the owner add its actions to the context menu.
-    void menuRequested(QMenu* menu);
 
 private:
     void openMenu(QPoint position);

@@ -19,10 +19,11 @@ struct HolderBars {
 };
 
 /// Returns until when the client may have acted as the holder. That is later than `deletedAt` only if it lost the lock.
-VirtualTime endOfUnawareness(const model::LockHold& hold, const model::ClientInfo& clients) {
-    const bool mayBeLost = hold.endedBySessionExpiry || hold.hasClientView;
+VirtualTime endOfUnawareness(const analysis::Claim& hold, const model::TraceIndex& index,
+                             const model::ClientInfo& clients) {
+    const bool mayBeLost = hold.end == analysis::Claim::End::Expired || clients.locks.believedUntil(hold);
     if (hold.deletedAt.isNever() || !mayBeLost) return hold.deletedAt;
-    return std::min(model::assumedHeldUntil(hold, clients), hold.deletedAt + analysis::ExpiryTracker::ReconnectTimeout);
+    return std::min(model::assumedHeldUntil(hold, index, clients), hold.deletedAt + model::LostLock::MaxUnawareTime);
 }
 
 /// Assigns each bar to a row. A bar uses the previous holder's row unless the two bars overlap. If both rows are
@@ -46,18 +47,16 @@ void assignLanes(std::vector<LockHolderBar>& bars) {
 std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const model::TraceIndex& index,
                                             const model::ClientInfo& clients) {
     const VirtualTime end = index.liveState().now();
-    const std::vector<model::LockHold>& holds = clients.locks.holdsIncluding(path);
+    const std::vector<const analysis::Claim*> holds = model::holdsOf(path, clients);
 
     std::vector<LockHolderBar> out;
-    for (auto each = holds.rbegin(); each != holds.rend() && out.size() < MaxHolderBars; ++each) {
-        if (each->path != path) continue;
-
+    for (const analysis::Claim* each : std::span(holds).last(std::min(holds.size(), MaxHolderBars))) {
         const QString holder = model::clientNameOrSessionId(each->session, clients.requests);
         const QString held = HolderBars::tr("held by %1, token %2", "the argument is a lock client")
                                  .arg(holder, model::txnIdText(each->token, model::presenterOf(index).txnNotation()));
         out.push_back({holder, held, each->token, each->acquiredAt, std::min(each->deletedAt, end)});
 
-        const VirtualTime unawareEnd = endOfUnawareness(*each, clients);
+        const VirtualTime unawareEnd = endOfUnawareness(*each, index, clients);
         if (unawareEnd <= each->deletedAt) continue;
 
         const QString unaware =

@@ -49,7 +49,7 @@ QString TimeBandLabels::linkFaultLabel(const TimeBandEvent& event, bool isBrief)
 QString TimeBandLabels::clientOf(const TimeBandEvent& event) const {
     if (!m_clients) return toQString(event.client);
     if (!event.client.empty())
-        return model::clientListName(m_clients->requests.currentName(event.client, event.lastSeq));
+        return model::clientListName(m_clients->requests.directory().currentName(event.client, event.lastSeq));
 
     const bool hasOneClient = event.occurrenceCount == 1 && !m_clients->requests.clientNameOf(event.session).empty();
     return event.session && hasOneClient ? model::clientListName(event.session, m_clients->requests) : QString();

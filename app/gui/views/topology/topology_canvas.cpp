@@ -31,13 +31,6 @@ const analysis::RequestTracker& noRequests() {
     return none;
 }
 
-/// Leaves only the name and the state of each client.
-void forgetEvents(TopologyScene& scene) {
-    for (NodeItem& node : scene.nodes)
-        for (ClientChip& chip : node.clients.chips)
-            chip.event.clear();
-}
-
 }  // namespace
 
 TopologyCanvas::TopologyCanvas(const model::TraceIndex& index, model::ViewState& state, model::CommandSink& sink,
@@ -111,12 +104,6 @@ void TopologyCanvas::setRequestTracker(const analysis::RequestTracker& requests)
     invalidateScene();
 }
 
-void TopologyCanvas::setOverview() {
-    m_isOverview = true;
-    reserve({.hasFootnote = false});
-    invalidateScene();
-}
-
 void TopologyCanvas::setManualDelivery(bool on) {
     m_manualDelivery = on;
     update();
@@ -174,13 +161,9 @@ void TopologyCanvas::refreshScene(bool animate) {
                                .crossedLinks = m_input.crossedLinks(),
                                .dropSite = m_input.dropSite(),
                                .canMoveNodes = isOnScreen() && m_commands.canMoveNodes(),
-                               .showsSites = !m_isOverview,
+
                                .processLabels = m_processLabels};
     m_scene = buildScene(m_index, m_state, options, *m_requests);
-    if (m_isOverview) {
-        m_scene.visibleLinks = {};
-        forgetEvents(m_scene);
-    }
 
     m_traffic = m_messages.trafficSummary(m_scene);
     updateLayout((animate || m_state.isReplayingAction()) && !m_reducedMotion);
@@ -193,7 +176,7 @@ void TopologyCanvas::repaintChanges(bool animate) {
 
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.lastArrivalTime;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
-    if (!m_isOverview) repaintTimes();
+    repaintTimes();
 }
 
 QString TopologyCanvas::partitionAge() const {
@@ -266,16 +249,15 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     const bool hasButtons = isZoomed() || m_controls.isVisible() || itemWithButtons() != StageItem();
     if (hasButtons) m_controlsTimer.startIfIdle(0);
 
-    if (!m_isOverview) {
-        p.save();
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setTransform(camera().transform(), true);
-        paintTimes(p, colors);
-        placeMessages();
-        m_messages.paint(p, currentLayout(), colors);
-        p.restore();
-        if (camera().scale < MinLegibleScale) paintZoomHint(p, colors);
-    }
+    p.save();
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setTransform(camera().transform(), true);
+    paintTimes(p, colors);
+    placeMessages();
+    m_messages.paint(p, currentLayout(), colors);
+    p.restore();
+    if (camera().scale < MinLegibleScale) paintZoomHint(p, colors);
+
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
 

@@ -46,9 +46,7 @@ public:
     void setClientMenuCallback(std::function<void(QMenu&, const model::SelectedClient&)> fill) {
         m_commands.clientMenuCallback = std::move(fill);
     }
-    /// Leaves out the messages, the timers, the requests and the footnote, for a small view beside other content.
-    void setOverview();
-    bool isOverview() const { return m_isOverview; }
+
     /// Darkens everything except the selected message or the focused node or link.
     void setSpotlightEnabled(bool on);
     bool isSpotlightEnabled() const { return m_spotlight; }
@@ -118,7 +116,6 @@ private:
     QRectF m_overlayRect;
     StageItem m_suggestedItem;
     bool m_paused = false;
-    bool m_isOverview = false;
     bool m_manualDelivery = false;
     bool m_reducedMotion = false;
     bool m_spotlight = false;

@@ -130,7 +130,7 @@ void TopologyInputHandler::clearSelection() {
     m_focused.second = {};
     m_state.selectNode({});
     m_state.selectRecord(0);
-    if (!m_canvas.isOverview()) m_state.selectClient({});
+    m_state.selectClient({});
     emit changed();
 }
 

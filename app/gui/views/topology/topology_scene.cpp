@@ -111,7 +111,7 @@ bool hasServedSince(NodeId node, VirtualTime time, const model::TraceIndex& inde
 void addClients(TopologyScene& scene, const model::TraceIndex& index, const model::ViewState& state,
                 const analysis::RequestTracker& requests) {
     std::vector<model::PlacedClient> clients = model::clientsAt(index.shownState(), requests);
-    model::findWatches(clients, index.shownState(), index.clientIndex(), requests, index.tables());
+    model::findWatches(clients, index.shownState(), index.clientDirectory(), requests, index.tables());
 
     std::map<NodeId, std::vector<model::PlacedClient>> clientsByNode;
     for (model::PlacedClient& client : clients)

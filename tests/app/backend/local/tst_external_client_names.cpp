@@ -7,6 +7,7 @@
 #include "app/backend/local/external_client_names.h"
 
 #include "app/common/net/peer_program.h"
+#include "engine/trace/command/process_label.h"
 #include "tests/support/handwritten_trace.h"
 
 namespace tst_external_client_names {
@@ -159,6 +160,32 @@ private slots:
 
         QCOMPARE(cluster.open(UnknownProcess).name, second.name);
         QCOMPARE(cluster.open(UnknownProcess).name, first.name);
+    }
+
+    void labelAddressesEachSessionOfOneProcess() {
+        NamedPrograms cluster;
+        QStringList labels;
+        for (const qint64 process : {ProcessA, ProcessB, ProcessA}) {
+            const NamedSession session = cluster.open(process);
+            const command::NameClient naming = cluster.names.programs().namingCommand(
+                session.connection, session.name, {"python3", process}, cluster.statusOf);
+            labels << QString::fromStdString(command::processLabel(naming.processNumber));
+        }
+        QCOMPARE(labels.join(u' '), u"A B A");
+
+        const auto expand = [&cluster](const char* line) {
+            std::string out;
+            const auto execute = [&out](const command::Command& each) -> Result<Text> {
+                out += command::format(each) + ';';
+                return Text();
+            };
+            return cluster.names.programs().executeByLabel(command::parse(line).value(), cluster.statusOf, execute)
+                       ? out
+                       : "";
+        };
+        QCOMPARE(expand("cut client A"), "cut client python3;cut client python3-3;");
+        QCOMPARE(expand("expire client B"), "expire client python3-2;");
+        QCOMPARE(expand("expire client C"), "expire client C;");
     }
 };
 

@@ -3,12 +3,12 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QAction>
+#include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QToolTip>
 #include <map>
 #include <set>
 
@@ -16,6 +16,7 @@
 #include "app/backend/simulator/simulator_run.h"
 #include "app/common/net/program_names.h"
 #include "app/gui/tabs/explore/recipes/recipe_canvas.h"
+#include "app/gui/ui/widgets/lanes.h"
 #include "app/gui/views/timeline/time_band.h"
 #include "app/gui/views/topology/topology_text.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
@@ -66,19 +67,16 @@ QStringList textsIn(const QWidget& widget) {
 }
 
 void addDebug(MainWindow& window, TextsByLocation& out) {
-    for (const QString& name : {u"sessionTree"_s, u"requestTable"_s}) {
-        const QWidget* page = window.findChild<QWidget*>(u"debugPage"_s);
-        addRows(*page->findChild<QAbstractItemView*>(name)->model(), {}, out[name]);
-    }
-    for (const QString& name : {u"lockWords"_s, u"testedClient"_s})
-        out[name] << window.findChild<QLabel*>(name)->text();
-    out[u"fault button"_s] << test::child<QAbstractButton>(window, "faultCutAll").toolTip();
+    addRows(*test::child<QAbstractItemView>(window, "requestTable").model(), {}, out[u"requests"_s]);
+    out[u"lanes"_s] << test::child(window, "programLanes").accessibleDescription();
+    out[u"fault menu"_s] << test::child<QAbstractButton>(window, "injectFault").text();
+    out[u"fault"_s] << test::child<QAction>(window, "faultCutAll").toolTip();
     const auto& band = test::child<TimeBand>(window);
     for (const TimeBandEvent& stop : band.bandIndex().events())
         out[u"marks"_s] << band.labelOf(stop);
 }
 
-TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& live) {
+TextsByLocation collectTexts(MainWindow& window, Run& run, LiveStatus& live) {
     TextsByLocation out;
     const auto settle = [&live] {
         emit live.refreshRequested();
@@ -88,7 +86,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     test::openDebugPage(window, "showPrograms");
     settle();
     addDebug(window, out);
-    test::child<QAbstractButton>(window, "showLock").click();
+    emit run.viewState.recipeRequested(command::Recipe::Lock, "/");
     settle();
     const RecipeScene& lock = test::child<RecipeCanvas>(window).scene();
     for (const RecipeCard& card : lock.cards)
@@ -168,16 +166,15 @@ struct WindowWithClients : test::OfflineWindow {
         execute("name conn " + std::to_string(number) + ' ' + name);
         programs.rename(before, name);
     }
-    QAbstractItemView& sessions() {
+    Lanes& lanes() {
         test::openDebugPage(window(), "showPrograms");
         emit live.refreshRequested();
-        return test::child<QAbstractItemView>(child("debugPage"), "sessionTree");
+        return child<Lanes>("programLanes");
     }
     QString rows() {
         QStringList out;
-        const QAbstractItemModel& model = *sessions().model();
-        for (int row = 0; row < model.rowCount(); ++row)
-            out << model.index(row, 0).data().toString();
+        for (const LaneContent::Lane& lane : lanes().content().lanes)
+            out << lane.title;
         return out.join(u", "_s);
     }
     TextsByLocation texts() { return collectTexts(window(), run, live); }
@@ -195,8 +192,7 @@ private slots:
         app.execute("delay client python3 10ms");
         const TextsByLocation first = app.texts();
         checkNames(first, u"python3"_s, u"worker-"_s);
-        for (const QString& location : {u"lock"_s, u"lockWords"_s})
-            QVERIFY(first.at(location).join(u'\n').contains(u"data \"worker-a\""_s));
+        QVERIFY(first.at(u"lock"_s).join(u'\n').contains(u"data \"worker-a\""_s));
 
         app.execute("expire client python3");
         app.join(5, "python3", "worker-a");
@@ -233,16 +229,13 @@ private slots:
         app.pass(5s);
         app.startWorker(5, "worker-b");
         app.startWorker(7, "worker-a");
-        QCOMPARE(app.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
+        QCOMPARE(app.rows(), u"ann, worker-2"_s);
 
         app.pass(5500ms);  // the old sessions expire, because the simulator caps timeouts at 10 s
         app.rename(5, "worker-2", "bob");
         QCOMPARE(app.rows(), u"ann, bob"_s);
         const TextsByLocation locations = app.texts();
-        const QString line = locations.at(u"lockWords"_s).first();
-        QVERIFY2(line.startsWith(u"bob holds lock /. The lock's znode contains data \"worker-b\".\n"_s),
-                 qPrintable(line));
-        QVERIFY2(line.contains(u" lost the lock earlier. "_s), qPrintable(line));
+        QVERIFY(locations.at(u"lock"_s).contains(u"bob"_s));
         QVERIFY(locations.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
         QVERIFY(locations.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
     }
@@ -258,43 +251,18 @@ private slots:
         QCOMPARE(band.labelOf(*lost, true), u"worker"_s);
     }
 
-    void renameEditorSurvivesListUpdates() {
+    void f2RenamesClient() {
         WindowWithClients app;
         app.startWorker(1, "worker-a");
-        QAbstractItemView& view = app.sessions();
-        auto& rename = test::child<QAction>(*view.parentWidget(), "sessionRename");
-        QVERIFY(view.actions().contains(&rename));
-
         for (const QString& name : {u"worker"_s, u"ann"_s}) {  // an unchanged name submits no command
-            view.setCurrentIndex(view.model()->index(0, 1));
-            rename.trigger();
-            auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
-            QVERIFY(field);
-            for (const QChar key : name) {
-                QTest::keyClicks(field, QString(key));
-                app.pass(300ms);
-                emit app.live.refreshRequested();
-            }
-            QCOMPARE(field->text(), name);
-            QTest::keyClick(field, Qt::Key_Return);
-            QCoreApplication::processEvents();
+            QCOMPARE(app.lanes().actions().at(0)->shortcut(), QKeySequence(Qt::Key_F2));
+            app.trigger("sessionRename");
+            auto& dialog = app.child<QInputDialog>("renameDialog");
+            dialog.setTextValue(name);
+            dialog.accept();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
         QCOMPARE(app.submitted, QStringList{u"name conn 1 ann"_s});
-    }
-
-    void f2RenamesClientAndRejectsInvalidCharacters() {
-        WindowWithClients app;
-        app.startWorker(1, "worker-a");
-        QAbstractItemView& view = app.sessions();
-        view.setCurrentIndex(view.model()->index(0, 0));
-        view.setFocus();
-        QTest::keyClick(&view, Qt::Key_F2);
-        auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));
-        QVERIFY(field);
-
-        QTest::keyClicks(field, u"a b"_s);
-        QCOMPARE(field->text(), u"ab"_s);
-        QVERIFY(QToolTip::text().contains(u"a-z"_s));
     }
 };
 

@@ -203,7 +203,7 @@ private slots:
         QVERIFY(app.index().now() < VirtualTime::ofMs(5000));
     }
 
-    void hidesSimulatorAddressBesideRemoteEnsemble() {
+    void hidesSimulationBesideRemoteEnsemble() {
         DebuggedRun app("at 2s\n");
         app.showPrograms();
         QVERIFY(app.child("debugAddress").isVisible());
@@ -214,6 +214,10 @@ private slots:
         QVERIFY(!app.child("debugAddress").isVisible());
         QVERIFY(app.child<QLabel>("simulatorNotice").isVisible());
         QVERIFY(app.child<QLabel>("simulatorNotice").text().contains(u"127.0.0.1:1"));
+        QVERIFY(!app.child("programsPage").isVisible());
+
+        app.click("debugSimulation");
+        QVERIFY(app.child("programsPage").isVisible());
     }
 };
 

@@ -50,7 +50,7 @@ private slots:
 
         // The Write button needs no further client, and its first write fires the watch.
         app.click("largeWrite");
-        EVENTUALLY_COMPARE(app.index().clientIndex().watchEvents().size(), 1UZ);
+        EVENTUALLY_COMPARE(app.index().clientDirectory().watchEvents().size(), 1UZ);
         QCOMPARE(app.index().liveState().clients().size(), 2U);
     }
 

@@ -125,7 +125,7 @@ private slots:
         app.setPresenting(true);
         test::openDebugPage(app.window(), "showPrograms");
         app.setPresenting(false);
-        const auto& page = app.child("debugPage");
+        const auto& page = app.child("programsPage");
         const QWidget* znodes = app.panels().panel(u"znodes"_s);
         QVERIFY(page.isAncestorOf(znodes));
         QVERIFY(znodes->isVisibleTo(&page));

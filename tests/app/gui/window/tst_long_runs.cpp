@@ -8,7 +8,7 @@
 #include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
 #include "app/common/strings/translation.h"
-#include "app/gui/tabs/debug/request_view.h"
+#include "app/gui/tabs/debug/programs/request_view.h"
 #include "app/gui/ui/frame/panel_column.h"
 #include "app/gui/views/timeline/history_bar.h"
 #include "app/gui/window/run_files.h"

@@ -42,7 +42,7 @@ struct ContendedLock : test::ScriptedRun {
         const ConnectionId connection{++connections};
         const SessionId session{connections};
         apply(tree::CreateSessionTxn{6000}, session);
-        openSession(connection, session, true, 6000);
+        openSession(connection, session, {}, 6000);
         flush();
         execute("name conn " + std::to_string(connections) + ' ' + name);
         return session;
@@ -157,8 +157,8 @@ private slots:
         QCOMPARE(holdersOf(lock), (QStringList{u"ada"_s, u"bob"_s}));
 
         QStringList lockHolders;
-        for (const LockHold& each : ensemble.run.clients.locks.lockHolds())
-            lockHolders << clientNameOrSessionId(each.session, ensemble.run.clients.requests);
+        for (const analysis::Claim* each : holdsOf("/lock", ensemble.run.clients))
+            lockHolders << clientNameOrSessionId(each->session, ensemble.run.clients.requests);
         QCOMPARE(lockHolders, holdersOf(lock));
     }
 
@@ -174,7 +174,7 @@ private slots:
             const LockState lock = ensemble.lockState();
             QCOMPARE(holdersOf(lock), QStringList{QString::fromStdString(znodes[i].substr(0, 1))});
             QVERIFY(!lock.hasMixedLibraries);
-            QCOMPARE(ensemble.run.clients.locks.lockHolds().size(), i + 1);
+            QCOMPARE(holdsOf("/lock", ensemble.run.clients).size(), i + 1);
             ensemble.remove("/lock/" + znodes[i]);
         }
     }
@@ -227,7 +227,7 @@ private slots:
             ensemble.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
         const LockState lock = ensemble.lockState();
         QCOMPARE(lock.queueLength, 250UZ);
-        QCOMPARE(lock.queue.size(), LockState::MaxQueueEntries);
+        QCOMPARE(lock.queue.size(), analysis::LockQueue::MaxPositions);
     }
 
     /// A waiter whose session expires has not lost the lock.
@@ -318,7 +318,7 @@ private slots:
         ensemble.notifyExpired(next);
         ensemble.notifyExpired(next);  // b's second attempt
         const LockState lock = ensemble.lockState();
-        QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == analysis::ExpiryNotice::Kind::Notified);
+        QVERIFY(lock.recentLosses.at(0).notice == LostLock::Notice::Notified);
         QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 
@@ -355,7 +355,7 @@ private slots:
     }
 
     void attributesNotificationToProgramThatReconnects() {
-        using enum analysis::ExpiryNotice::Kind;
+        using enum LostLock::Notice;
         ContendedLock ensemble;
         const SessionId first = ensemble.joinAsProgram("a", 0);
         const SessionId second = ensemble.joinAsProgram("b", 1);
@@ -365,7 +365,7 @@ private slots:
         }
         const auto notices = [&] {
             const LockState lock = ensemble.lockState();
-            return std::pair(lock.recentLosses.at(1).expiryNotice.kind, lock.recentLosses.at(0).expiryNotice.kind);
+            return std::pair(lock.recentLosses.at(1).notice, lock.recentLosses.at(0).notice);
         };
         QVERIFY(ensemble.lockState().isLockQueue);
         QVERIFY(ensemble.lockState().queue.empty());
@@ -387,17 +387,6 @@ private slots:
         ensemble.add(0, test::clientLinkEvent(ensemble.text("a"), 0b1110, {}));
         ensemble.pass(2s);
         QCOMPARE(lifetimeText(ensemble.lockState().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
-    }
-
-    void boundsHolderHistoryOfBusyLock() {
-        ContendedLock ensemble;
-        for (int i = 0; i < 10'000; ++i) {
-            const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();
-            ensemble.join("a", name);
-            ensemble.remove("/lock/" + name);
-        }
-        ensemble.flush();
-        QVERIFY(ensemble.run.clients.locks.lockHolds().size() <= LockTracker::MaxLockHolds);
     }
 
     void listsMostRecentPathFirst() {

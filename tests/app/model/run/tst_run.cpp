@@ -38,7 +38,7 @@ private slots:
         ensemble.run.markAsReplay(ConnectionId{51});
         const auto write = [&ensemble](std::uint32_t connection, const char* path) {
             const SessionId session{connection};
-            ensemble.openSession(ConnectionId{connection}, session, true);
+            ensemble.openSession(ConnectionId{connection}, session);
             ensemble.create(path, "x", tree::ZnodeKind::Persistent, session);
             ensemble.settle();
         };

@@ -109,7 +109,7 @@ private:
 
     trace::EnsembleSettings m_settings = simulator.ensembleSettings();
     std::optional<SymptomDetector> m_detector{std::in_place, m_settings};
-    SessionDirectory m_sessions;
+    ClientDirectory m_sessions;
     SymptomStore m_symptoms;
     VirtualTime m_start;
     std::vector<Incident> m_earlierIncidents;

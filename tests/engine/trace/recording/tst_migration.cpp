@@ -46,6 +46,8 @@ private slots:
         QTest::newRow("version4.qsrec") << "records1.txt"_qba << true;
         QTest::newRow("version5.qsrec") << "records5.txt"_qba << true;
         QTest::newRow("version5_apache.qsrec") << "records5.txt"_qba << false;
+        QTest::newRow("version6.qsrec") << "records6.txt"_qba << true;
+        QTest::newRow("version6_apache.qsrec") << "records6.txt"_qba << false;
     }
     void opensWithAllRecords() {
         QFETCH(const QByteArray, records);
@@ -70,6 +72,18 @@ private slots:
             QVERIFY(opened != batch.records.end());
             QVERIFY(as<SessionOpened>(*opened)->timeoutMs > 0);
             QCOMPARE(as<SessionOpened>(*opened)->requestedTimeoutMs, 0);
+        }
+    }
+
+    void builtInClientGetsItsName() {
+        for (const char* name : {"version1.qsrec", "version4_raft.qsrec", "version6.qsrec"}) {
+            const Batch batch = batchOf(name);
+            Tables tables;
+            tables.append(batch);
+
+            const auto connected = std::ranges::find_if(batch.records, as<ClientConnected>);
+            QVERIFY(connected != batch.records.end());
+            QCOMPARE(tables.text(as<ClientConnected>(*connected)->peer), "c");
         }
     }
 

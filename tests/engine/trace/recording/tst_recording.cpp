@@ -450,8 +450,8 @@ private slots:
     }
 
     void goldenFilesStillOpen() {
-        checkGoldenFiles(ProxyCoverage, "version6_apache.qsrec");
-        checkGoldenFiles({}, "version6.qsrec", "symptoms");
+        checkGoldenFiles(ProxyCoverage, "version7_apache.qsrec");
+        checkGoldenFiles({}, "version7.qsrec", "symptoms");
     }
 
 private:

@@ -1,6 +1,5 @@
 #include "app/gui/tabs/clusters/remote/remote_session_page.h"
 
-#include <QHeaderView>
 #include <QLineEdit>
 #include <QSortFilterProxyModel>
 
@@ -39,11 +38,6 @@ RemoteSessionPage::RemoteSessionPage(const client::RemoteClient& client,
           ui::muted(new ui::Label(tr("No server responds. The sessions will appear when the connection is back.")))),
       m_warning(new ui::Notice(u"sessionSilent"_s)) {
     ui::setUpFilterField(*m_filter, tr("Address, session or server"));
-    using enum views::SessionRow::Column;
-    m_view->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_view->header()->setSectionResizeMode(EphemeralsColumn, QHeaderView::Stretch);
-    for (const int column : {WatchesColumn, StateColumn, ProcessColumn})
-        m_view->hideColumn(column);
 
     m_offline->setAlignment(Qt::AlignCenter);
     ui::vbox(this, {0, 8, 0, 0}, {m_filter, m_warning, {m_view, 1}, {ui::withFont(m_offline, ui::FontSize::Body), 1}});

@@ -3,6 +3,7 @@
 #include <QRegularExpression>
 
 #include "app/common/strings/to_qstring.h"
+#include "engine/trace/command/process_label.h"
 
 namespace qs::tabs {
 
@@ -67,7 +68,12 @@ HistoryQuery::HistoryQuery(const HistoryFilter& filter, const HistorySummary& hi
     since = std::max(since, history.startTime);
 }
 
-bool HistoryQuery::isIn(const std::string& haystack) const {
+bool HistoryQuery::isLabel() const {
+    constexpr qsizetype MaxUsualLength = 2;
+    return text.size() <= MaxUsualLength && command::processNumberOf(text.toStdString()) != 0;
+}
+
+bool HistoryQuery::isIn(std::string_view haystack) const {
     return toQString(haystack).contains(text, Qt::CaseInsensitive);
 }
 
@@ -94,6 +100,16 @@ bool HistoryQuery::matches(const ListedIncident& listed, const HistorySummary& h
 
     if (!isExact()) {
         if (end < since) return false;
+        // A label is too short to be searched for as a part of a text.
+        const std::vector<const analysis::ClientProcess*> clients = incident.clients();
+        const auto hasLabel = [this](const analysis::ClientProcess* each) { return toQString(each->label) == text; };
+        if (isLabel()) return std::ranges::any_of(clients, hasLabel);
+
+        const auto isClient = [this](const analysis::ClientProcess* each) {
+            return isIn(each->key()) || isIn(each->name);
+        };
+        const auto isPath = [this](std::string_view path) { return isIn(path); };
+        if (std::ranges::any_of(clients, isClient) || std::ranges::any_of(incident.paths(), isPath)) return true;
         if (listed.title.contains(text, Qt::CaseInsensitive) || listed.summary.contains(text, Qt::CaseInsensitive))
             return true;
     }
@@ -101,12 +117,10 @@ bool HistoryQuery::matches(const ListedIncident& listed, const HistorySummary& h
     return std::ranges::any_of(incident.effects, [this](const analysis::Effect& effect) {
         if (effect.id == text.toStdString()) return true;
         if (const auto* slow = effect.symptom.as<analysis::SlowRequests>()) return matches(slow->slowest);
-        if (const auto* herd = effect.symptom.as<analysis::Herd>()) return !isExact() && isIn(herd->path);
+        if (const auto* disruption = effect.symptom.as<analysis::Disruption>()) return disruption->session == session;
 
         const auto* expiry = effect.symptom.as<analysis::Expiry>();
-        if (!expiry) return false;
-        return isExact() ? expiry->session == session
-                         : isIn(expiry->firstEphemeral) || isIn(expiry->client.key()) || isIn(expiry->client.name);
+        return expiry && expiry->session == session;
     });
 }
 

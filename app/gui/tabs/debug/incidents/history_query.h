@@ -34,6 +34,8 @@ public:
     HistoryQuery(const QString& searchText, const model::TraceIndex& index);
 
     bool hasId() const { return session || zxid; }
+    /// Whether the text is the label of a process, such as "B".
+    bool isLabel() const;
     bool isExact() const { return time || hasId(); }
     bool matches(const ListedIncident& listed, const HistorySummary& history) const;
     bool matches(const analysis::TracedRequest& request) const;
@@ -47,7 +49,7 @@ public:
     std::optional<Zxid> zxid;
 
 private:
-    bool isIn(const std::string& haystack) const;
+    bool isIn(std::string_view haystack) const;
 };
 
 }  // namespace qs::tabs

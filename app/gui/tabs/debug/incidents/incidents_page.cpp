@@ -31,14 +31,17 @@ ui::Tone toneOf(analysis::IncidentKind kind) {
         case NoQuorum:
         case FailedStart:
         case SessionExpired:
+        case ZnodeLost:
         case Refusals:
         case FailedRequests:
             return ui::Tone::Error;
         case LeaderChanged:
+        case Handover:
         case NoLeader:
             return ui::Tone::Election;
         case SlowRequests:
         case ServerBehind:
+        case HolderDisconnected:
         case Growth:
             return ui::Tone::Warning;
         case Herd:

@@ -24,6 +24,8 @@ public:
     IncidentsPage(const model::ViewContext& context, IncidentFeed& feed);
 
     void setFilter(const HistoryFilter& filter);
+    /// Selects the incident if it is listed, and otherwise the overview.
+    void select(const std::string& id);
     /// Shows the steps of the subject's request. Without a request, selects the incident that explains the subject's
     /// time, or says that there is none.
     void explain(const model::CaptionSubject& subject);
@@ -37,7 +39,6 @@ private:
     void refreshList(const HistoryQuery& query);
     /// The first entry stands for the whole period, and its key is empty. It is selected if no other one is.
     void setList(const std::vector<model::IncidentList::Row>& rows, const QString& overview);
-    void select(const std::string& id);
     std::string selectedId() const;
     QString overviewText(const HistoryQuery& query, model::IncidentList::Incidents matches, int earlierCount) const;
     void refreshDetails();

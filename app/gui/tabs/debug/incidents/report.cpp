@@ -32,7 +32,8 @@ QList<Metric> metricsOf(const analysis::Incident& incident) {
     if (std::ranges::contains(effect.causes, analysis::CauseKind::SlowDisk, &analysis::Cause::kind))
         return {Metric::Fsync, Metric::Latency};
     if (effect.symptom.as<analysis::Herd>()) return {Metric::Watches};
-    if (effect.symptom.as<analysis::Expiry>() || effect.symptom.as<analysis::Refusals>()) return {Metric::Sessions};
+    if (isOneOf<analysis::Expiry, analysis::Disruption, analysis::Refusals>(effect.symptom.detail))
+        return {Metric::Sessions};
 
     const auto* growth = effect.symptom.as<analysis::Growth>();
     if (growth && growth->resource == analysis::Resource::Sessions) return {Metric::Sessions};

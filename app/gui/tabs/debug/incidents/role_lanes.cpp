@@ -24,6 +24,21 @@ std::vector<VirtualTime> roundTimesIn(analysis::Period period, const analysis::W
 
 }  // namespace
 
+qreal RoleLanes::positionIn(analysis::Period period, VirtualTime time) {
+    return static_cast<qreal>((std::clamp(time, period.start, period.end) - period.start).us) /
+           static_cast<qreal>(std::max<std::int64_t>(period.length().us, 1));
+}
+
+QList<ui::LaneContent::Label> RoleLanes::ticksOf(analysis::Period period, const analysis::WallClock& clock) {
+    const bool showsDates = period.length() > VirtualTime::ofMs(86'400'000) || !clock.isReal();
+    QList<ui::LaneContent::Label> out;
+    for (const VirtualTime time : roundTimesIn(period, clock)) {
+        const QString text = model::HistoryText::time(time, clock);
+        out << ui::LaneContent::Label{positionIn(period, time), showsDates ? text : text.section(u' ', -1)};
+    }
+    return out;
+}
+
 ui::LaneContent::Bar RoleLanes::barOf(const analysis::HeldRole& heldRole) {
     switch (heldRole.role) {
         case trace::Role::Leading:
@@ -52,10 +67,7 @@ ui::LaneContent RoleLanes::of(const HistorySummary& history, analysis::Period pe
                               const std::vector<analysis::Cause>& causes,
                               const std::vector<analysis::Citation>& citations) {
     constexpr qsizetype MaxBars = 500;
-    const auto positionOf = [period](VirtualTime time) {
-        return static_cast<qreal>((std::clamp(time, period.start, period.end) - period.start).us) /
-               static_cast<qreal>(std::max<std::int64_t>(period.length().us, 1));
-    };
+    const auto positionOf = std::bind_front(positionIn, period);
 
     std::map<NodeId, ui::LaneContent::Lane> lanes;
     for (const analysis::Symptom& symptom : history.heldRoles) {
@@ -84,10 +96,7 @@ ui::LaneContent RoleLanes::of(const HistorySummary& history, analysis::Period pe
         out.lanes << lane;
     }
 
-    const bool showsDates = period.length() > VirtualTime::ofMs(86'400'000) || !history.run.clock.isReal();
-    for (const VirtualTime time : roundTimesIn(period, history.run.clock))
-        out.ticks << ui::LaneContent::Label{
-            positionOf(time), showsDates ? history.timeText(time) : history.timeText(time).section(u' ', -1)};
+    out.ticks = ticksOf(period, history.run.clock);
     return out;
 }
 

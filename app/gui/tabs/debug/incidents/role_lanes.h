@@ -13,6 +13,8 @@ public:
     static ui::LaneContent of(const HistorySummary& history, analysis::Period period,
                               const std::vector<analysis::Cause>& causes = {},
                               const std::vector<analysis::Citation>& citations = {});
+    static qreal positionIn(analysis::Period period, VirtualTime time);
+    static QList<ui::LaneContent::Label> ticksOf(analysis::Period period, const analysis::WallClock& clock);
 
 private:
     static ui::LaneContent::Bar barOf(const analysis::HeldRole& heldRole);

@@ -5,8 +5,8 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/large_button.h"
-#include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/watched_reads.h"
+#include "engine/analysis/semaphore_paths.h"
 
 namespace qs::tabs {
 
@@ -94,7 +94,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         const model::NodeState* node = model::newestReplica(m_context.run.index);
         // The root always has children, and is no valid path for a recipe.
         const bool hasWaiters = isQueue && node && m_shown->path != "/" && !node->tree.children(m_shown->path).empty();
-        if (hasWaiters && !model::findSemaphore(node->tree, m_shown->path)) {
+        if (hasWaiters && !analysis::findSemaphore(node->tree, m_shown->path)) {
             request.path = m_shown->path;
             request.clientCount = 1;
         }

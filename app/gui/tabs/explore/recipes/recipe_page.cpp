@@ -19,9 +19,9 @@
 #include "app/gui/ui/widgets/builders.h"
 #include "app/gui/ui/widgets/disconnect_children.h"
 #include "app/gui/ui/widgets/segmented_control.h"
-#include "app/model/clients/semaphore_paths.h"
 #include "app/model/recipes/single_znode_lock.h"
 #include "app/model/recipes/watched_reads.h"
+#include "engine/analysis/semaphore_paths.h"
 #include "engine/base/containers.h"
 
 namespace qs::tabs {
@@ -277,14 +277,16 @@ std::vector<std::string> RecipePage::detectedPaths() {
                           std::back_inserter(candidates));
 
     for (const std::string& candidate : candidates) {
-        const auto semaphore = node && isQueueRecipe() ? model::findSemaphore(node->tree, candidate) : std::nullopt;
+        const auto semaphore = node && isQueueRecipe() ? analysis::findSemaphore(node->tree, candidate) : std::nullopt;
         const std::string& path = semaphore ? semaphore->path : candidate;
         if (!std::ranges::contains(out, path) && isRecipeAt(path)) out.push_back(path);
     }
 
     // A single znode is only assumed to be a lock or an election, so queues come first.
-    std::ranges::stable_partition(
-        out, [this](const auto& path) { return m_context.run.clients.locks.ownersOf(path).empty(); });
+    std::ranges::stable_partition(out, [this](const auto& path) {
+        return !std::ranges::contains(m_context.run.clients.locks.claimsOn(path), analysis::Claim::Kind::Single,
+                                      &analysis::Claim::kind);
+    });
     if (m_shown->recipe != Recipe::Config) return out;
 
     // The user's programs come before built-in clients, such as those with which a simulation starts.

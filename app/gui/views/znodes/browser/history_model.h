@@ -10,7 +10,7 @@
 
 #include "app/gui/ui/widgets/table_model.h"
 #include "app/model/store/txn_notation.h"
-#include "engine/analysis/client_index.h"
+#include "engine/analysis/client_directory.h"
 
 namespace qs::views {
 

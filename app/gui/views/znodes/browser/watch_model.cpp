@@ -11,6 +11,8 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
+#include "app/model/clients/common_parent.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "engine/base/containers.h"
@@ -19,6 +21,9 @@
 namespace qs::views {
 
 namespace {
+
+/// No column is wider than this many characters, and eliding a longer text would take long.
+constexpr qsizetype MaxShownLength = 1000;
 
 bool hasEnded(const WatchRow& row) {
     return row.state == WatchRow::State::Fired || row.state == WatchRow::State::NotRestored;
@@ -29,7 +34,8 @@ bool affectsWatches(const trace::Record& record, const trace::Tables& tables) {
         const tree::TxnPtr& txn = tables.txn(committed->txn);
         return txn && std::holds_alternative<tree::CloseSessionTxn>(txn->body);
     }
-    return isOneOf<trace::WatchSet, trace::WatchFired, trace::WatchRemoved>(record.event);
+    return isOneOf<trace::WatchSet, trace::WatchFired, trace::WatchRemoved, trace::SessionOpened,
+                   trace::ClientDisconnected, trace::NodeKilled>(record.event);
 }
 
 }  // namespace
@@ -48,6 +54,11 @@ WatchModel::WatchModel(const model::TraceIndex& index, const model::ClientInfo& 
 
 // --- Following the trace -------------------------------------------------------------------------------------------
 
+void WatchModel::setFilter(const QString& text) {
+    m_filter = text.toStdString();
+    rewind();
+}
+
 bool WatchModel::refresh() {
     indexNewRecords();
 
@@ -55,6 +66,9 @@ bool WatchModel::refresh() {
     if (cursor < m_shownSeq) rewind();
     const std::uint64_t previous = std::exchange(m_shownSeq, cursor);
     auto change = std::ranges::upper_bound(m_changes, previous, {}, &Change::seq);
+    const bool isUnchanged = previous != 0 && (change == m_changes.end() || change->seq > cursor) && !m_hasJustFired;
+    if (isUnchanged) return false;
+
     for (; change != m_changes.end() && change->seq <= cursor; ++change)
         apply(*change);
     updateStates();
@@ -62,8 +76,11 @@ bool WatchModel::refresh() {
 
     std::vector<WatchRow> fresh;
     fresh.reserve(m_watches.size());
-    for (const auto& [key, row] : m_watches)
-        fresh.push_back(row);
+    for (const auto& [key, row] : m_watches) {
+        const bool isInPath = m_filter.size() > 1 && pathOf(row).contains(m_filter);
+        if (m_filter.empty() || isInPath || m_clients.sessions.ownerOf(row.session).isCalled(m_filter))
+            fresh.push_back(row);
+    }
     if (fresh == rows()) return false;
     setRows(std::move(fresh));
 
@@ -202,6 +219,13 @@ std::set<SessionId> WatchModel::watchersOf(std::string_view path) const {
     }
 }
 
+QString WatchModel::clientText(SessionId session) const {
+    const bool hasLabel = !m_clients.sessions.ownerOf(session).label.empty();
+    return (hasLabel ? model::clientNameOrSessionId(session, m_clients.requests)
+                     : model::clientListName(session, m_clients.requests))
+        .left(MaxShownLength);
+}
+
 QString WatchModel::statusText(const WatchRow& row) const {
     if (row.state == WatchRow::State::Disconnected) return tr("disconnected");
     if (row.state == WatchRow::State::NotRestored) return tr("not restored");
@@ -211,6 +235,9 @@ QString WatchModel::statusText(const WatchRow& row) const {
 
         // The number of a slot or an entry means nothing without its name.
         const model::TxnNotation notation = model::presenterOf(m_index).txnNotation();
+        if (notation == model::TxnNotation::Zxid && m_commonParent)
+            return tr("fired at %1").arg(toQString(toHex(row.firedZxid)));
+
         const auto format = notation == model::TxnNotation::Zxid ? model::txnIdText : model::txnIdPhrase;
         return tr("fired at %1").arg(format(row.firedZxid, notation));
     }
@@ -249,8 +276,9 @@ QVariant WatchModel::data(const QModelIndex& index, int role) const {
     const bool isHighlighted = column == Status && row->hasJustFired;
     switch (role) {
         case Qt::DisplayRole:
-            if (column == Path) return abbreviated(toQString(pathOf(*row)));
-            if (column == Client) return abbreviated(model::clientListName(row->session, m_clients.requests));
+            if (column == Path)
+                return toQString(model::withoutParent(pathOf(*row), m_commonParent.value_or(""))).left(MaxShownLength);
+            if (column == Client) return clientText(row->session);
             return statusText(*row);
         case Qt::ToolTipRole:
         case Qt::AccessibleDescriptionRole:

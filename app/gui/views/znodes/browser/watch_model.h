@@ -47,6 +47,10 @@ public:
 
     WatchModel(const model::TraceIndex& index, const model::ClientInfo& clients);
 
+    /// Shows zxids in hexadecimal, and the paths below `commonParent` relative to it.
+    void showAsInLogs(const std::string& commonParent) { m_commonParent = commonParent; }
+    /// From the next refresh() on, lists only the watches whose path contains the text, or whose client it names.
+    void setFilter(const QString& text);
     /// Lists the watches at the cursor. Returns true if they have changed.
     bool refresh();
     /// Returns true if the time at the cursor has started or ended a highlight since refresh().
@@ -65,7 +69,7 @@ signals:
     void refreshed(const QModelIndex& newest);
 
 private:
-    /// A record that affects watches.
+    /// A record that affects watches or their connections.
     struct Change {
         std::uint64_t seq = 0;
         Zxid zxid;  ///< The transaction that the node applied in the same step, or 0.
@@ -82,11 +86,14 @@ private:
     void forgetOldestEnded();
 
     bool isRecent(std::uint64_t seq) const;
+    QString clientText(SessionId session) const;
     QString statusText(const WatchRow& row) const;
     QString describe(const WatchRow& row) const;
 
     const model::TraceIndex& m_index;
     const model::ClientInfo& m_clients;
+    std::optional<std::string> m_commonParent;  ///< Set by showAsInLogs().
+    std::string m_filter;
     std::vector<Change> m_changes;
     std::uint64_t m_indexedSeq = 0;  ///< The last record that m_changes covers.
     std::uint64_t m_appliedSeq = 0;  ///< The last Applied record up to m_indexedSeq, or 0.

@@ -4,6 +4,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/theme.h"
@@ -81,7 +82,7 @@ void ZnodeRowDelegate::initStyleOption(QStyleOptionViewItem* option, const QMode
 
     // The end of a name often has the sequence number, which tells siblings apart.
     const int maxWidth = option->widget->width() - ui::scaled(WidthBesideName);
-    option->text = ui::elideCell(option->text, option->font, maxWidth, Qt::ElideMiddle);
+    option->text = ui::elideInColumn(option->text, *option, option->font, maxWidth, Qt::ElideMiddle);
 }
 
 QSize ZnodeRowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {

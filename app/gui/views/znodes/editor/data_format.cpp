@@ -1,5 +1,7 @@
 #include "app/gui/views/znodes/editor/data_format.h"
 
+#include <libdeflate.h>
+
 #include <QCoreApplication>
 #include <algorithm>
 #include <cctype>
@@ -113,7 +115,31 @@ DataFormat detectFormat(const std::string& bytes) {
     return isStructured && nlohmann::json::accept(bytes) ? DataFormat::Json : DataFormat::Text;
 }
 
+std::optional<std::string> gunzip(const std::string& bytes) {
+    constexpr std::size_t MaxContentBytes = 16UZ << 20U;
+    if (!bytes.starts_with("\x1f\x8b")) return std::nullopt;
+
+    const std::shared_ptr<libdeflate_decompressor> decompressor(libdeflate_alloc_decompressor(),
+                                                                libdeflate_free_decompressor);
+    const auto content = std::make_unique_for_overwrite<char[]>(MaxContentBytes);
+    std::size_t size = 0;
+    const libdeflate_result status = libdeflate_gzip_decompress(decompressor.get(), bytes.data(), bytes.size(),
+                                                                content.get(), MaxContentBytes, &size);
+    return status == LIBDEFLATE_SUCCESS ? std::optional(std::string(content.get(), size)) : std::nullopt;
+}
+
+QString textColumnOf(const QString& hexLine) {
+    std::string out = model::fromHexText(hexLine).value_or("");
+    std::ranges::replace_if(
+        out, [](char c) { return c < ' ' || c > '~'; }, '.');
+    return QString::fromLatin1(out);
+}
+
 QString toDisplayText(const std::string& bytes, const DataDisplayOptions& view) {
+    if (view.format == DataFormat::Gzip) {
+        const std::string content = gunzip(bytes).value_or("");
+        return toDisplayText(content, {.isPrettyPrinted = isSingleLineJson(content), .isLossy = true});
+    }
     if (view.format == DataFormat::Hex) return model::toHexText(bytes);
     if (view.isPrettyPrinted) return toQString(formattedJson(bytes));
 
@@ -138,6 +164,7 @@ std::optional<std::string> fromDisplayText(const QString& text, const DataDispla
 std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format) {
     switch (format) {
         case DataFormat::Text:
+        case DataFormat::Gzip:
             return std::nullopt;
         case DataFormat::Json:
             return jsonSyntaxError(text);

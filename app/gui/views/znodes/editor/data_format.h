@@ -10,7 +10,7 @@
 
 namespace qs::views {
 
-enum class DataFormat { Text, Json, Hex };
+enum class DataFormat { Text, Json, Hex, Gzip };
 
 /// Describes how data is displayed as text.
 struct DataDisplayOptions {
@@ -42,6 +42,11 @@ bool isSingleLine(const std::string& bytes);
 bool isSingleLineJson(const std::string& bytes);
 /// Returns Hex unless the bytes are UTF-8 without control characters other than whitespace.
 DataFormat detectFormat(const std::string& bytes);
+
+/// Returns the content of a gzip file, or nullopt if the bytes are none or the content exceeds 16 MiB.
+std::optional<std::string> gunzip(const std::string& bytes);
+/// Returns the characters for a line of hex digits, with a period for each byte that is not printable ASCII.
+QString textColumnOf(const QString& hexLine);
 
 /// Converts bytes to editor text. Unless the view is Hex or lossy, the bytes must satisfy isEditableText(). For
 /// pretty-printing, they must also satisfy isSingleLineJson().

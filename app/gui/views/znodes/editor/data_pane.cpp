@@ -43,7 +43,7 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
       m_highlighter(new DataHighlighter(*m_text)) {
     m_formatBox->setAccessibleName(tr("Data format"));
     m_formatBox->setToolTip(tr("Display format, remembered for each znode"));
-    m_formatBox->addItems({tr("Text"), tr("JSON"), tr("Hex")});  // In the order of DataFormat.
+    m_formatBox->addItems({tr("Text"), tr("JSON"), tr("Hex"), tr("Gzip")});  // In the order of DataFormat.
     // In a narrow panel, the format selector gives up space to the buttons.
     m_formatBox->setMinimumWidth(MinFormatChars * fontMetrics().averageCharWidth());
     m_pretty->setCheckable(true);
@@ -98,7 +98,11 @@ void DataPane::selectSearchTerms() {
 /// Returns the display options for the `wanted` format, or for the most suitable format if none is given.
 DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
     const DataFormat best = detectFormat(bytes);
-    const DataFormat format = wanted.value_or(best);
+    const bool isGzip = best == DataFormat::Hex && gunzip(bytes);
+    if (isGzip && wanted.value_or(DataFormat::Gzip) == DataFormat::Gzip)
+        return {.format = DataFormat::Gzip, .isLossy = true};
+
+    const DataFormat format = wanted == DataFormat::Gzip ? best : wanted.value_or(best);
     if (format == DataFormat::Hex) return {.format = format};
     if (!isEditableText(bytes)) return {.format = format, .isLossy = true};
 
@@ -121,6 +125,11 @@ void DataPane::changeFormat() {
     }
 
     const auto format = static_cast<DataFormat>(m_formatBox->currentIndex());
+    if (format == DataFormat::Gzip && !gunzip(*bytes)) {
+        showFormat();
+        return emit formatRejected(tr("The data is not compressed with gzip, or its content exceeds 16 MiB."));
+    }
+
     m_formats[m_path] = format;
     m_text->editBytes(*bytes, viewFor(*bytes, format));
 }

@@ -3,6 +3,7 @@
 #include <QFontDatabase>
 #include <QKeyEvent>
 #include <QMimeData>
+#include <QPainter>
 #include <QRegularExpression>
 #include <QSignalBlocker>
 #include <QStringTokenizer>
@@ -120,7 +121,27 @@ DataDraft ZnodeDataEdit::draftWithText(const QString& text) const {
     return out;
 }
 
+/// The text column of the hex format is only painted, so that it can neither be edited nor be out of date.
+void ZnodeDataEdit::paintEvent(QPaintEvent* event) {
+    QPlainTextEdit::paintEvent(event);
+    if (displayOptions().format != DataFormat::Hex) return;
+
+    constexpr int TextColumn = 26;  // Behind eight bytes.
+    QPainter painter(viewport());
+    painter.setPen(palette().color(QPalette::PlaceholderText));
+    for (QTextBlock block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const QRectF line = blockBoundingGeometry(block).translated(contentOffset());
+        if (line.top() > event->rect().bottom()) break;
+        if (block.length() > TextColumn) continue;
+
+        const qreal left = document()->documentMargin() + QFontMetricsF(font()).horizontalAdvance(u'0') * TextColumn;
+        painter.drawText(line.adjusted(left, 0, 0, 0), Qt::AlignTop | Qt::TextDontClip, textColumnOf(block.text()));
+    }
+}
+
 QString ZnodeDataEdit::readOnlyReason() const {
+    if (displayOptions().format == DataFormat::Gzip)
+        return tr("Read-only: this is the decompressed data. Select Hex to edit the bytes.");
     if (isTooLong())
         return tr("Read-only: editing would be too slow beyond %L1 characters, %L2 lines, or %L3 characters in a line. "
                   "Use \"Load data from file\".")

@@ -103,6 +103,8 @@ private slots:
         QCOMPARE(*fromDisplayText(repaired, {DataFormat::Json, true}, "[\n  \"a,\n  2\n]"), repaired.toStdString());
     }
 
+    void textColumnShowsPrintableBytes() { QCOMPARE(textColumnOf(u"ac ed 00 70 65 6b 7f"_s), u"...pek."_s); }
+
     void errorHasLineAndColumn() {
         const auto json = findSyntaxError(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
         QVERIFY(json);

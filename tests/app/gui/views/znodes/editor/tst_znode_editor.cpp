@@ -581,6 +581,20 @@ private slots:
         QCOMPARE(editor.savedBytes(), std::string("a\r\n"));
     }
 
+    void gzippedDataIsReadableUnlessItIsDamaged() {
+        ShownEditor editor;
+        const std::string compressed =
+            QByteArray::fromHex("1f8b0800000000000203cb48cdc9c9070086a6103605000000").toStdString();
+        editor.open(compressed);
+        QCOMPARE(editor.format.currentText(), u"Gzip"_s);
+        QCOMPARE(editor.shownText(), u"hello"_s);
+        QVERIFY(editor.text.isReadOnly());
+
+        ShownEditor other;
+        other.open(compressed.substr(0, compressed.size() - 1));
+        QCOMPARE(other.format.currentText(), u"Hex"_s);
+    }
+
     void binaryDataOpensAsHexAndSurvivesSave() {
         ShownEditor editor;
         const std::string binary("\x00\xff\x10", 3);
