@@ -26,9 +26,11 @@ void disconnect(ProgramSession& session, ConnectionState state) {
 
 }  // namespace
 
-bool ProgramSession::isWatching(const std::string& path) const {
-    const auto first = watches.lower_bound({path, tree::WatchKind()});
-    return first != watches.end() && first->first == path;
+bool ProgramSession::isWatching(const std::string& path, tree::WatcherType type) const {
+    for (auto each = watches.lower_bound({path, tree::WatchKind()}); each != watches.end() && each->first == path;
+         ++each)
+        if (tree::selects(type, each->second)) return true;
+    return false;
 }
 
 template <class Predicate>
@@ -190,8 +192,8 @@ bool ProgramSessions::isAnyConnected() const {
     return std::ranges::any_of(m_open, [](const auto& each) { return each.second.isConnected(); });
 }
 
-std::size_t ProgramSessions::countWatchers(const std::string& path) const {
-    const auto isWatching = [&path](const auto& each) { return each.second.isWatching(path); };
+std::size_t ProgramSessions::countWatchers(const std::string& path, tree::WatcherType type) const {
+    const auto isWatching = [&](const auto& each) { return each.second.isWatching(path, type); };
     return static_cast<std::size_t>(std::ranges::count_if(m_open, isWatching));
 }
 

@@ -41,7 +41,7 @@ struct ProgramSession {
     bool hasEnded = false;      ///< The session was closed or has expired. Its connection can last a moment longer.
     std::set<std::pair<std::string, tree::WatchKind>> watches = {};  ///< Those of the connection, with their paths.
 
-    bool isWatching(const std::string& path) const;
+    bool isWatching(const std::string& path, tree::WatcherType type) const;
     /// A reset counts at once, because a busy server may report it much later.
     bool isConnected() const { return state == ConnectionState::Open && pendingReset != PendingReset::Immediate; }
     bool isAbandoned() const { return state == ConnectionState::Abandoned; }
@@ -81,8 +81,8 @@ public:
     /// Returns an open session or one of the last 1,000 that have ended, or null if the program has no such session.
     const ProgramSession* find(SessionId id) const;
     bool isAnyConnected() const;
-    /// Returns the number of open sessions that have a watch on the path.
-    std::size_t countWatchers(const std::string& path) const;
+    /// Returns the number of open sessions that have a watch of this type on the path.
+    std::size_t countWatchers(const std::string& path, tree::WatcherType type) const;
     /// Returns true if the session belongs to the program, and its client is away although no fault keeps it away. The
     /// client may have crashed.
     bool isDeserted(SessionId id) const;

@@ -131,7 +131,8 @@ std::string text(const StepAction& action, const std::string& indent) {
             },
             [](const ExpectProgram& s) {
                 using enum ExpectProgram::Condition;
-                const std::string start = "expect " + keywordFor(ProgramKeywords, s.condition);
+                std::string start = "expect " + keywordFor(ProgramKeywords, s.condition);
+                if (s.watchType != tree::WatcherType::AnyWatches) start += " " + keywordFor(WatchKeywords, s.watchType);
                 std::string count = option("count", std::to_string(s.count));
                 if (s.maxCount) count += option("max", std::to_string(*s.maxCount));
                 const std::string acl = s.acl ? option("acl", *s.acl) : std::string();

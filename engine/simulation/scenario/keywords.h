@@ -45,6 +45,10 @@ inline constexpr KeywordTable<ExpectProgram::Condition, 12> ProgramKeywords{
      {"takeover", ExpectProgram::Condition::Takeover},
      {"ephemerals", ExpectProgram::Condition::Ephemerals},
      {"watchers", ExpectProgram::Condition::Watchers}}};
+inline constexpr KeywordTable<tree::WatcherType, 4> WatchKeywords{{{"data", tree::WatcherType::DataWatches},
+                                                                   {"child", tree::WatcherType::ChildWatches},
+                                                                   {"persistent", tree::WatcherType::PersistentWatches},
+                                                                   {"recursive", tree::WatcherType::RecursiveWatches}}};
 inline constexpr KeywordTable<trace::Role, 5> RoleKeywords{{{"down", trace::Role::Down},
                                                             {"looking", trace::Role::Looking},
                                                             {"following", trace::Role::Following},

@@ -551,6 +551,7 @@ private:
         using enum ExpectProgram::Condition;
         ExpectProgram e{condition};
         const bool hasPath = condition == Final || condition == Ephemerals || condition == Watchers;
+        if (condition == Watchers && !in.nextHasKey("path")) e.watchType = in.readKeyword(WatchKeywords);
         if (hasPath) {
             const Token path = in.peekToken();
             e.path = in.readValue("path");

@@ -19,6 +19,7 @@
 #include "engine/base/special_members.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "engine/trace/command/command.h"
+#include "engine/zookeeper/tree/watch_table.h"
 
 namespace qs::scenario {
 
@@ -177,7 +178,7 @@ struct ExpectProgram {
         Leadership,  ///< Exactly one instance leads. It becomes command::LeadingInstance.
         Takeover,    ///< Exactly one instance leads, and it is not killed, frozen or isolated.
         Ephemerals,  ///< The program owns `count` to `maxCount` znodes that match `path` (matchesPathGlob()).
-        Watchers,    ///< At least `count` sessions have a watch on the znode `path`.
+        Watchers,    ///< At least `count` sessions have a watch of `watchType` on the znode `path`.
     };
     Condition condition = Condition::Injected;
     VirtualTime timeout = {};
@@ -187,6 +188,7 @@ struct ExpectProgram {
     std::uint64_t minVersion = 0;  ///< Znodes whose data has changed less often do not match.
     std::optional<std::uint64_t> maxCount = {};
     std::optional<std::string> acl = {};  ///< Znodes with another ACL do not match. See tree::formatAcl().
+    tree::WatcherType watchType = tree::WatcherType::AnyWatches;
 
     bool allowsCount(std::uint64_t actual) const { return actual >= count && actual <= maxCount.value_or(actual); }
     bool operator==(const ExpectProgram&) const = default;

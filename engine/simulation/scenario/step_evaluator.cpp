@@ -60,6 +60,13 @@ std::optional<std::size_t> countEphemerals(const std::string& pattern, const ana
     return out;
 }
 
+std::string describeWatchers(const ExpectProgram& step, const analysis::ProgramSessions& program) {
+    std::string out = fmt::format("the number of sessions that watch {} is {}", step.path,
+                                  program.countWatchers(step.path, step.watchType));
+    if (step.watchType == tree::WatcherType::AnyWatches) return out;
+    return fmt::format("{}, counting only {} watches", out, keywordFor(WatchKeywords, step.watchType));
+}
+
 std::string describeUnmet(const ExpectProgram& step, const analysis::ProgramSessions& program,
                           const EnsembleProbe& probe) {
     using enum ExpectProgram::Condition;
@@ -87,8 +94,7 @@ std::string describeUnmet(const ExpectProgram& step, const analysis::ProgramSess
         case Takeover:
             return "no other instance has taken over";
         case Watchers:
-            return fmt::format("the number of sessions that watch {} is {}", step.path,
-                               program.countWatchers(step.path));
+            return describeWatchers(step, program);
         case Ephemerals:
             break;
     }
@@ -154,7 +160,8 @@ public:
     Result<bool> operator()(const WaitForClient& s) { return m_probe.hasClient(s.client); }
     Result<bool> operator()(const ExpectProgram& s) {
         const analysis::ProgramSessions& program = m_evaluator.m_observer.program();
-        if (s.condition == ExpectProgram::Condition::Watchers) return s.allowsCount(program.countWatchers(s.path));
+        if (s.condition == ExpectProgram::Condition::Watchers)
+            return s.allowsCount(program.countWatchers(s.path, s.watchType));
         if (s.condition != ExpectProgram::Condition::Ephemerals) return m_probe.holds(s);
 
         const std::optional<std::size_t> count = countEphemerals(s.path, program, m_probe);
