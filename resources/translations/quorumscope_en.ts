@@ -502,10 +502,10 @@ The current branch is kept, with everything that the clients have done.</numerus
         </translation>
     </message>
     <message numerus="yes">
-        <source>At the time limit, %n session(s) watched %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</source>
+        <source>At the time limit, %n session(s) had that watch on %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</source>
         <translation>
-            <numerusform>At the time limit, %n session watched %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</numerusform>
-            <numerusform>At the time limit, %n sessions watched %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</numerusform>
+            <numerusform>At the time limit, %n session had that watch on %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</numerusform>
+            <numerusform>At the time limit, %n sessions had that watch on %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -1210,6 +1210,10 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>The output may have protected values, so it is only in %1</source>
         <translation>输出可能含有受保护的值，因此只保存在 %1 中</translation>
     </message>
+    <message>
+        <source>Checking which watches the service needs</source>
+        <translation>正在检查服务需要哪些 Watch</translation>
+    </message>
 </context>
 <context>
     <name>CampaignNotes</name>
@@ -1362,6 +1366,10 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>a program that exits may rightly skip its work in that case</source>
         <translation>会退出的程序在这种情况下可以合理地跳过其工作</translation>
+    </message>
+    <message>
+        <source>Not tested: whether the service regains its watches of exists on %1. The test saw no reaction to their events, so they may be left over from a wait.</source>
+        <translation>未测试：服务是否会恢复通过 exists 在 %1 上设置的 Watch。测试未观察到服务对其事件有任何反应，因此它们可能只是等待之后遗留下来的。</translation>
     </message>
 </context>
 <context>
@@ -8567,9 +8575,9 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>该会话在同一队列中还有第二个 znode。</translation>
     </message>
     <message numerus="yes">
-        <source>At the time limit, %n session(s) watched %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</source>
+        <source>At the time limit, %n session(s) had that watch on %1, and %2 without faults. If the service reads it again when it is next used, add a workload, or ignore that path.</source>
         <translation>
-            <numerusform>到达时限时，有 %n 个会话在监视 %1，而无故障时有 %2 个。如果服务在下次被使用时会重新读取它，请添加工作负载，或忽略该路径。</numerusform>
+            <numerusform>到达时限时，有 %n 个会话在 %1 上设有该 Watch，而无故障时有 %2 个。如果服务在下次被使用时会重新读取它，请添加工作负载，或忽略该路径。</numerusform>
         </translation>
     </message>
     <message>
@@ -8605,6 +8613,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Instant restart</source>
         <translation>立即重启</translation>
+    </message>
+    <message>
+        <source>The service lost its watch on the children of %1</source>
+        <translation>服务丢失了对 %1 子节点的 Watch</translation>
     </message>
 </context>
 <context>

@@ -84,6 +84,7 @@ private:
     Result<void> checkParallelRuns();
     Result<void> plan();
     Result<void> learnRestarts(const std::vector<InjectionPoint>& points, ProgramTraits& traits);
+    Result<void> fireDoubtfulWatches();
     Result<void> rehearseEnding(const ProgramTraits& traits);
     void learnFootprint();
     Result<void> injectFaults();
@@ -142,6 +143,7 @@ private:
     std::optional<Baseline> m_baseline;
     RestartBaselines m_restarts;
     std::vector<ProgramHistory> m_footprintRuns;
+    std::set<WatchTarget> m_doubtfulWatches;  ///< Those to whose events the service has not reacted.
     std::optional<ProgramHistory> m_handoverRun;
     std::optional<QString> m_failedHandover;  ///< How the election failed when its leaders were taken away.
     ProgramProfile m_profile;
@@ -319,7 +321,10 @@ Result<void> Campaign::plan() {
         return plainError(problem + u'\n' + lastLinesOf(requests.join(u'\n')));
     }
 
-    if (m_options.isService()) QS_TRY(rehearseEnding(traits));
+    if (m_options.isService()) {
+        QS_TRY(fireDoubtfulWatches());
+        QS_TRY(rehearseEnding(traits));
+    }
     m_report.comparesNothing = !m_options.isService() && m_options.probes.empty() && m_baseline->isEmpty();
 
     for (const PlannedRun& each : plans)
@@ -367,6 +372,35 @@ Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, 
             m_restarts.try_emplace(instance, m_faultFreeRuns, passed[instance], baselineOptions());
         }
     }
+    return {};
+}
+
+/// Only an event shows whether a service follows a znode, or has left its watch behind. Each watch gets its own run.
+Result<void> Campaign::fireDoubtfulWatches() {
+    constexpr std::size_t MaxRuns = 20;
+    constexpr std::size_t MaxDataBytes = 10'000;  // The data is part of a step.
+    m_doubtfulWatches = findDoubtfulWatches(*m_baseline);
+
+    std::vector<std::string> paths;
+    std::vector<TrialPool::Task> tasks;
+    for (const WatchTarget& watch : m_doubtfulWatches) {
+        std::optional<std::string> data;
+        if (const tree::Znode* znode = m_faultFreeRuns.front().lastTree.find(watch.path)) data = dataOf(*znode);
+        if (tasks.size() == MaxRuns || (data && data->size() > MaxDataBytes)) continue;
+
+        paths.push_back(watch.path);
+        tasks.push_back({steps().forWatchEvent(watch.path, data), steps().limitFor(std::nullopt)});
+    }
+
+    const auto keep = [&](std::size_t index, const RunResult& result, const FaultTrial&) {
+        if (reactsToEvent(result.history, paths[index], *m_baseline)) m_doubtfulWatches.erase({paths[index]});
+        return Result<void>();
+    };
+    const auto stopped = runTasks(tr("Checking which watches the service needs"), tasks, m_jobs, keep);
+    QS_TRY(stopped);
+    if (!stopped->empty()) return outOfTimeError();
+
+    m_report.notes << CampaignNotes::aboutDoubtfulWatches(m_doubtfulWatches);
     return {};
 }
 
@@ -422,7 +456,8 @@ Result<void> Campaign::rehearseEnding(const ProgramTraits& traits) {
 void Campaign::learnFootprint() {
     // Each one is a step in every run, and in the scenario of a finding.
     constexpr std::size_t MaxSteps = 200;
-    m_profile.footprint = footprintOf(Baseline(m_footprintRuns, baselineOptions()), m_handoverRun, m_options);
+    m_profile.footprint =
+        footprintOf(Baseline(m_footprintRuns, baselineOptions()), m_handoverRun, m_doubtfulWatches, m_options);
     if (m_profile.footprint.size() <= MaxSteps) return;
 
     m_report.notes << tr("Not tested: whether the service regains its ephemeral znodes and watches in %1 of %2 places.")

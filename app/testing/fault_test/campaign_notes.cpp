@@ -5,6 +5,7 @@
 #include "app/common/strings/formatting.h"
 #include "app/common/strings/plain_text.h"
 #include "app/common/strings/to_qstring.h"
+#include "engine/base/printable.h"
 
 namespace qs::testing {
 
@@ -112,6 +113,17 @@ QString CampaignNotes::reasonAgainst(RequestFault fault, const ProgramTraits& tr
     if (killsInstance(fault) || traits.hasRivals) return tr("the program writes nothing");
     return m_options.usesFixture ? tr("the test has only one session")
                                  : tr("there is no second instance (--instances)");
+}
+
+QStringList CampaignNotes::aboutDoubtfulWatches(const std::set<WatchTarget>& watches) {
+    QStringList paths;
+    for (const WatchTarget& watch : watches)
+        paths << abbreviated(toQString(toPrintable(watch.path)));
+
+    if (paths.isEmpty()) return {};
+    return {tr("Not tested: whether the service regains its watches of exists on %1. The test saw no reaction to their "
+               "events, so they may be left over from a wait.")
+                .arg(joinedForNote(paths))};
 }
 
 QStringList CampaignNotes::aboutLimits(const Baseline& baseline, const RestartBaselines& restarts, bool hasLongOutput,

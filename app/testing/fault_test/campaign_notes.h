@@ -20,6 +20,7 @@ public:
     static QString aboutUnknownInstances();
     /// Says which of the selected faults have no run in the plan.
     QStringList aboutInapplicableFaults(const std::vector<PlannedRun>& plans, const ProgramTraits& traits) const;
+    static QStringList aboutDoubtfulWatches(const std::set<WatchTarget>& watches);
     /// Says what was shortened, tolerated or not compared.
     QStringList aboutLimits(const Baseline& baseline, const RestartBaselines& restarts, bool hasLongOutput,
                             const ProtectedData& secrets) const;

@@ -174,6 +174,8 @@ QString Explainer::title() const {
         case LeakedSession:
             return tr("The service leaked a session");
         case LostWatch:
+            if (m_run.failedCondition(Condition::Watchers)->watchType == tree::WatcherType::ChildWatches)
+                return tr("The service lost its watch on the children of %1").arg(differingPath());
             return tr("The service lost its watch on %1").arg(differingPath());
         case WriteAppliedTwice:
             return tr("A retry applied the write twice");
@@ -374,10 +376,11 @@ QString Explainer::describeBlocker() const {
 /// Returns an empty string unless the service lacks a watch, or has another number of ephemeral znodes.
 QString Explainer::describeFootprint() const {
     if (const auto* step = m_run.failedCondition(Condition::Watchers)) {
-        const auto count = static_cast<int>(valueOr(m_history.watchers, step->path).size());
-        return tr("At the time limit, %n session(s) watched %1, and %2 without faults. If the service reads it again "
-                  "when "
-                  "it is next used, add a workload, or ignore that path.",
+        const auto count =
+            static_cast<int>(valueOr(m_history.watchers, WatchTarget{step->path, step->watchType}).size());
+        return tr("At the time limit, %n session(s) had that watch on %1, and %2 without faults. If the service reads "
+                  "it again "
+                  "when it is next used, add a workload, or ignore that path.",
                   nullptr, count)
             .arg(shown(step->path), QString::number(step->count));
     }

@@ -1,10 +1,10 @@
 #include "app/testing/fault_test/footprint.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "app/testing/fault_test/fault_plan.h"
 #include "app/testing/test_run/value_pattern.h"
-#include "engine/base/containers.h"
 
 namespace qs::testing {
 
@@ -85,26 +85,60 @@ Amount ephemeralsIn(const ProgramHistory& run, const std::string& pattern, const
     return {run.ephemeralsMatching(pattern).size(), mayGrow(run, options, creates, deletes)};
 }
 
-/// Returns the paths whose watches show that the service follows their changes. A watch on a znode of another session,
-/// or on an item of a queue, ends with that znode. A program that only waits for a znode leaves a watch behind if that
-/// has already appeared.
-std::set<std::string> followedPaths(const ProgramHistory& run, const Baseline& baseline) {
-    std::set<std::string> out;
-    for (const ProgramEvent& event : run.events) {
-        const std::string& path = event.request.path;
-        if (event.watch == ProgramEvent::Watch::None || !run.watchers.contains(path)) continue;
+/// Returns the watches that every run has at its end. A watch on a znode of another session, or on an item of a queue,
+/// is left out, because it ends with that znode.
+std::vector<WatchTarget> lastingWatches(const Baseline& baseline) {
+    const ProgramHistory& first = baseline.runs().front();
+    std::vector<WatchTarget> out;
+    for (const WatchTarget& watch : std::views::keys(first.watchers)) {
+        const bool isTransient = first.ephemerals.contains(watch.path) || sequenceSuffixOf(watch.path);
+        if (isTransient || isSystemPath(watch.path) || baseline.isIgnored(watch.path)) continue;
 
-        const bool isTransient = run.ephemerals.contains(path) || sequenceSuffixOf(path);
-        const bool mayBeLeftOver = event.request.operation == "exists" && event.watch != ProgramEvent::Watch::Fired;
-        if (!isTransient && !mayBeLeftOver && !isSystemPath(path) && !baseline.isIgnored(path)) out.insert(path);
+        const auto hasWatch = [&watch](const ProgramHistory& run) { return run.watchers.contains(watch); };
+        if (std::ranges::all_of(baseline.runs(), hasWatch)) out.push_back(watch);
     }
     return out;
 }
 
 }  // namespace
 
+std::set<WatchTarget> findDoubtfulWatches(const Baseline& baseline) {
+    std::set<WatchTarget> out;
+    for (const WatchTarget& watch : lastingWatches(baseline))
+        if (watch.type == tree::WatcherType::DataWatches) out.insert(watch);
+
+    for (const ProgramEvent& event : baseline.runs().front().events) {
+        const auto& [operation, path] = event.request;
+        const bool followsData = operation == "getData" && event.watch != ProgramEvent::Watch::None;
+        const bool followsExistence = operation == "exists" && event.watch == ProgramEvent::Watch::Fired;
+        if (followsData || followsExistence) out.erase({path});
+    }
+    return out;
+}
+
+bool reactsToEvent(const ProgramHistory& run, const std::string& path, const Baseline& baseline) {
+    constexpr VirtualTime MaxReactionTime = VirtualTime::ofMs(1000);
+    const auto event = std::ranges::find_if(run.events, [&path](const ProgramEvent& each) {
+        return each.kind == ProgramEvent::Kind::WatchEvent && each.request.path == path;
+    });
+    if (event == run.events.end()) return false;
+    if (run.connectedSessionCount == 0 || run.watchers.contains({path})) return true;
+
+    const auto patternOf = [&baseline](const ProgramEvent& each) {
+        return RequestPattern{each.request.operation, baseline.roleOf(each.request.path)};
+    };
+    std::set<RequestPattern> usual;
+    for (const ProgramHistory& each : baseline.runs())
+        usual.insert_range(each.events | std::views::transform(patternOf));
+
+    return std::any_of(event, run.events.end(), [&](const ProgramEvent& each) {
+        const bool isPrompt = each.time <= event->time + MaxReactionTime;
+        return each.kind == ProgramEvent::Kind::Request && isPrompt && !usual.contains(patternOf(each));
+    });
+}
+
 std::vector<ExpectProgram> footprintOf(const Baseline& baseline, const std::optional<ProgramHistory>& handover,
-                                       const FaultTestOptions& options) {
+                                       const std::set<WatchTarget>& doubtfulWatches, const FaultTestOptions& options) {
     ExpectProgram sessions =
         rangeOf({Condition::Sessions}, baseline, [&](const ProgramHistory& run) { return sessionsIn(run, options); });
     // A former leader may keep the sessions of its work.
@@ -120,13 +154,14 @@ std::vector<ExpectProgram> footprintOf(const Baseline& baseline, const std::opti
     }
 
     // A former leader keeps its watches, so they have no upper limit. Its successor may watch other znodes.
-    for (const std::string& path : followedPaths(baseline.runs().front(), baseline)) {
-        if (handover && !handover->watchers.contains(path)) continue;
+    for (const WatchTarget& watch : lastingWatches(baseline)) {
+        if (doubtfulWatches.contains(watch) || (handover && !handover->watchers.contains(watch))) continue;
 
-        const auto watchersIn = [&path](const ProgramHistory& run) {
-            return Amount{.count = valueOr(run.watchers, path).size(), .mayGrow = true};
+        const auto watchersIn = [&watch](const ProgramHistory& run) {
+            return Amount{.count = run.watchers.at(watch).size(), .mayGrow = true};
         };
-        out.push_back(rangeOf({.condition = Condition::Watchers, .path = path}, baseline, watchersIn));
+        out.push_back(rangeOf({.condition = Condition::Watchers, .path = watch.path, .watchType = watch.type}, baseline,
+                              watchersIn));
     }
     return out;
 }

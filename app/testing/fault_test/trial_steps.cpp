@@ -3,6 +3,7 @@
 #include "engine/base/format.h"
 #include "engine/simulation/scenario/step_evaluator.h"
 #include "engine/trace/command/keywords.h"
+#include "engine/trace/command/tokens.h"
 
 namespace qs::testing {
 
@@ -214,6 +215,24 @@ std::string TrialSteps::forHandover() const {
     const VirtualTime limit = limitFor(RequestFault::SessionExpired);
     return driveService(limitFor(std::nullopt)) + expectSessions(limit) + waitLine(SettleTime) + handOver(limit) +
            waitLine(SettleTime);
+}
+
+std::string TrialSteps::forWatchEvent(const std::string& path, const std::optional<std::string>& data) const {
+    const ExpectProgram isWatched{.condition = Condition::Watchers,
+                                  .timeout = m_options.observationTime + RecoveryTime,
+                                  .path = path,
+                                  .count = 1,
+                                  .watchType = tree::WatcherType::DataWatches};
+    std::string out = driveService(limitFor(std::nullopt)) + stepLine(isWatched) + waitLine(SettleTime);
+
+    out += "client writer at all\n";
+    if (data) {
+        out += fmt::format("client writer: set {} {}\n", command::quote(path), command::quote(*data));
+    } else {
+        for (std::size_t depth = 1; depth <= tree::pathDepth(path); ++depth)
+            out += fmt::format("client writer: create {}\n", command::quote(tree::ancestorAtDepth(path, depth)));
+    }
+    return out + waitLine(RecoveryTime);
 }
 
 std::string TrialSteps::forSecondRun(std::size_t instance, bool awaitsExpiry) const {

@@ -48,6 +48,8 @@ public:
     // These show whether the end of a service's runs also succeeds without a fault.
     std::string forSecondWorkload() const;
     std::string forHandover() const;
+    /// Returns the steps that fire a service's data watch. They write `data` to the znode, or else create that.
+    std::string forWatchEvent(const std::string& path, const std::optional<std::string>& data) const;
     /// The steps also fail as long as the program leaves the data or the output in `differences`.
     std::string forFault(const PlannedRun& plan, const Differences& differences = {}) const;
 

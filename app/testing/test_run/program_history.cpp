@@ -48,7 +48,7 @@ private:
         std::size_t end = SIZE_MAX;                                   ///< The first event after the end of the session.
         std::deque<std::pair<std::int32_t, std::size_t>> unanswered;  ///< With their xids.
         std::map<std::int32_t, std::size_t> writes;                   ///< The uncommitted writes, by xid.
-        std::multimap<std::string, std::size_t> watches;              ///< By path.
+        std::multimap<std::string, std::pair<tree::WatchKind, std::size_t>> watches;  ///< By path, with their kinds.
     };
 
     void observe(const trace::Record& record);
@@ -63,7 +63,7 @@ private:
     void onExpiredSessionRefused();
     void onRequest(VirtualTime time, const trace::ClientCall& call, SessionLog& log);
     void onResponse(const trace::ClientReturn& response, SessionLog& log);
-    void onWatchSet(const std::string& path, SessionLog& log);
+    void onWatchSet(const std::string& path, tree::WatchKind kind, SessionLog& log);
     void onWatchFired(VirtualTime time, const trace::WatchFired& event, SessionLog& log);
     bool endsSessionOf(const command::Command& command, const std::string& client) const;
     void onCommand(VirtualTime time, const trace::CommandIssued& issued);
@@ -96,10 +96,6 @@ private:
 
 std::string aclOf(const Znode& znode) {
     return znode.acl ? tree::formatAcl(tree::maskDigests(*znode.acl)) : std::string();
-}
-
-std::string dataOf(const Znode& znode) {
-    return znode.data ? std::string(*znode.data) : std::string();
 }
 
 bool isPartOfFinalData(std::string_view path, const Znode& znode) {
@@ -146,7 +142,7 @@ void HistoryReader::observe(const trace::Record& record) {
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         if (SessionLog* log = findLog(response->session)) onResponse(*response, *log);
     } else if (const auto* watch = trace::as<trace::WatchSet>(record)) {
-        if (SessionLog* log = findLog(watch->session)) onWatchSet(m_tables.text(watch->path), *log);
+        if (SessionLog* log = findLog(watch->session)) onWatchSet(m_tables.text(watch->path), watch->kind, *log);
     } else if (const auto* event = trace::as<trace::WatchFired>(record)) {
         if (SessionLog* log = findLog(event->session)) onWatchFired(record.at, *event, *log);
     }
@@ -240,13 +236,13 @@ void HistoryReader::onResponse(const trace::ClientReturn& response, SessionLog& 
 }
 
 /// A server handles a connection's requests in order, so the oldest unanswered one has set the watch.
-void HistoryReader::onWatchSet(const std::string& path, SessionLog& log) {
+void HistoryReader::onWatchSet(const std::string& path, tree::WatchKind kind, SessionLog& log) {
     if (log.unanswered.empty()) return;
 
     const std::size_t index = log.unanswered.front().second;
     if (m_out.events[index].request.path != path) return;
     m_out.events[index].watch = ProgramEvent::Watch::Waiting;
-    log.watches.emplace(path, index);
+    log.watches.emplace(path, std::pair(kind, index));
 }
 
 void HistoryReader::onWatchFired(VirtualTime time, const trace::WatchFired& event, SessionLog& log) {
@@ -260,8 +256,10 @@ void HistoryReader::onWatchFired(VirtualTime time, const trace::WatchFired& even
         watched = std::string(tree::parentPath(watched));
 
     for (auto [each, end] = log.watches.equal_range(watched); each != end;) {
-        ProgramEvent& request = m_out.events[each->second];
-        if (watched == path || request.request.operation == "addWatch") {
+        const auto [kind, index] = each->second;
+        ProgramEvent& request = m_out.events[index];
+        const bool isConsumed = watched == path && tree::consumes(event.type, kind);
+        if (isConsumed || request.request.operation == "addWatch") {
             request.watch = ProgramEvent::Watch::Fired;
             each = log.watches.erase(each);
         } else {
@@ -422,7 +420,7 @@ ProgramHistory HistoryReader::finish() && {
         for (const std::string& path : m_out.lastTree.ephemeralsOf(id))
             m_out.ephemerals[path] = session.client;
         for (const auto& [path, kind] : session.watches)
-            m_out.watchers[path].insert(session.client);
+            m_out.watchers[{path, tree::watcherTypeOf(kind)}].insert(session.client);
     }
     return std::move(m_out);
 }
@@ -483,6 +481,10 @@ Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected
     return Error{{},
                  fmt::format("the number of znodes that match {}{} is {} instead of {}", expected.path, withData, count,
                              expected.count)};
+}
+
+std::string dataOf(const Znode& znode) {
+    return znode.data ? std::string(*znode.data) : std::string();
 }
 
 bool isSystemPath(std::string_view path) {

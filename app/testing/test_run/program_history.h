@@ -11,6 +11,7 @@
 #include "engine/base/request_fault.h"
 #include "engine/trace/recording/recording.h"
 #include "engine/zookeeper/tree/tree.h"
+#include "engine/zookeeper/tree/watch_table.h"
 
 namespace qs::testing {
 
@@ -25,6 +26,12 @@ struct ProgramEvent {
     std::optional<tree::ErrorCode> response = {};  ///< Unset if the server has sent no response.
     tree::TxnPtr write = {};                       ///< Null unless the request has changed the tree.
     Watch watch = Watch::None;                     ///< The fate of the watch that the request has set.
+};
+
+struct WatchTarget {
+    std::string path;
+    tree::WatcherType type = tree::WatcherType::DataWatches;
+    auto operator<=>(const WatchTarget&) const = default;
 };
 
 struct FinalZnode {
@@ -60,6 +67,8 @@ std::vector<FinalData::const_iterator> findZnodes(const FinalData& znodes, const
 std::size_t countZnodes(const FinalData& znodes, const ZnodeCount& expected);
 /// Fails if another number of znodes matches.
 Result<void> checkZnodeCount(const FinalData& znodes, const ZnodeCount& expected);
+/// Returns an empty string for a znode without data.
+std::string dataOf(const tree::Znode& znode);
 /// Returns true for /zookeeper and its descendants.
 bool isSystemPath(std::string_view path);
 
@@ -93,7 +102,7 @@ struct ProgramHistory {
     // These three describe the end of the recording.
     std::size_t connectedSessionCount = 0;
     std::map<std::string, std::string> ephemerals = {};          ///< The clients that own them, by path.
-    std::map<std::string, std::set<std::string>> watchers = {};  ///< The clients that have a watch, by path.
+    std::map<WatchTarget, std::set<std::string>> watchers = {};  ///< The clients that have each watch.
     /// When a service first worked. The recording does not contain it.
     VirtualTime readyTime = {};
     /// The program's standard output, if it is known. The recording does not contain it.

@@ -161,22 +161,39 @@ private slots:
             .endTime = options.observationTime,
             .connectedSessionCount = 1,
             .ephemerals = {{"/services/a", "program"}},
-            .watchers = {{"/config", {"program"}}, {"/go", {"program"}}}};
+            .watchers = {{{"/config"}, {"program"}},
+                         {{"/config", tree::WatcherType::ChildWatches}, {"program"}},
+                         {{"/go"}, {"program"}}}};
         const tree::CreateTxn create{.path = "/services/a", .data = {}, .acl = {}, .kind = tree::ZnodeKind::Ephemeral};
         run.events[0].write = std::make_shared<tree::Txn>(tree::Txn{{}, 1, {}, 0, create});
         run.events[1].watch = run.events[2].watch = ProgramEvent::Watch::Waiting;
         const auto stepsOf = [&options](const ProgramHistory& history) {
             QStringList out;
-            for (const scenario::ExpectProgram& step : footprintOf(Baseline({history}, {}), {}, options))
+            const Baseline baseline({history}, {});
+            for (const scenario::ExpectProgram& step :
+                 footprintOf(baseline, {}, findDoubtfulWatches(baseline), options))
                 out << QString::fromStdString(scenario::format(step)).section(u" within"_s, 0, 0);
             return out;
         };
         QCOMPARE(stepsOf(run),
                  QStringList({u"expect sessions count=1 max=1"_s, u"expect ephemerals path=/services/* count=1 max=1"_s,
-                              u"expect watchers path=/config count=1"_s}));
+                              u"expect watchers child path=/config count=1"_s,
+                              u"expect watchers data path=/config count=1"_s}));
 
         run.events[0].time = run.endTime;
         QCOMPARE(stepsOf(run).at(1), u"expect ephemerals path=/services/* count=1");
+    }
+
+    void watchIsNeededIfServiceReactsToItsEvent() {
+        const ProgramEvent event{ProgramEvent::Kind::WatchEvent, {}, "program", {{}, "/flag"}};
+        const Baseline baseline({{{request("exists", "/flag"), write("/heartbeat")}}}, {});
+        const auto reacts = [&baseline](const ProgramHistory& run) { return reactsToEvent(run, "/flag", baseline); };
+
+        QVERIFY(!reacts({.events = {write("/other")}, .connectedSessionCount = 0}));
+        QVERIFY(!reacts({.events = {event, write("/heartbeat")}, .connectedSessionCount = 1}));
+        QVERIFY(reacts({.events = {event, write("/other")}, .connectedSessionCount = 1}));
+        QVERIFY(reacts({.events = {event}, .connectedSessionCount = 0}));
+        QVERIFY(reacts({.events = {event}, .connectedSessionCount = 1, .watchers = {{{"/flag"}, {"program"}}}}));
     }
 
     void eachInstanceLeadsAtTheEnd() {
