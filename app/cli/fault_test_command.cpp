@@ -145,7 +145,8 @@ void FaultTestParser::addLimits() {
         storedBy(faults, u"a list of faults, such as request-lost,response-lost"_s));
     add("--max-runs", "N", "Try at most N pairs of a request and a fault (default: 1000)",
         integer(out.maxRuns, 1, 100'000));
-    add("--max-time", "DURATION", "End the test after this time. The most valuable runs are made first",
+    add("--max-time", "DURATION",
+        "Plan the runs to fit into this time, the most valuable first. A run with a fault finishes once it has started",
         timeLimit(out.maxTime));
     add("--shard", "I/N", "Split the runs into N parts, and make only those of part I",
         storedBy(shard, u"a part such as 1/4"_s));

@@ -72,16 +72,6 @@ The current branch is kept, with everything that the clients have done.</numerus
     </message>
 </context>
 <context>
-    <name>Campaign</name>
-    <message numerus="yes">
-        <source>too little was tested: %n run(s) did not finish; raise %1</source>
-        <translation>
-            <numerusform>too little was tested: %n run did not finish; raise %1</numerusform>
-            <numerusform>too little was tested: %n runs did not finish; raise %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>CampaignNotes</name>
     <message numerus="yes">
         <source>without faults, the program was still running after %1 and %n request(s); %2</source>

@@ -1140,12 +1140,6 @@ The current branch is kept, with everything that the clients have done.</source>
         <source>These runs were repeated, because they differed only in values that later changed without faults too: %1</source>
         <translation>以下运行已重新执行，因为其差异仅在于后来在无故障时也发生变化的值：%1</translation>
     </message>
-    <message numerus="yes">
-        <source>too little was tested: %n run(s) did not finish; raise %1</source>
-        <translation>
-            <numerusform>测试不充分：%n 次运行未能结束；请增大 %1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Parallel runs failed or had other results, so the runs are made one at a time. If they share a file or a port, use QUORUMSCOPE_RUN_DIR or QUORUMSCOPE_RUN_ADDRESS.</source>
         <translation>并行运行失败或结果不同，因此改为逐个运行。如果它们共用文件或端口，请使用 QUORUMSCOPE_RUN_DIR 或 QUORUMSCOPE_RUN_ADDRESS。</translation>
@@ -1161,10 +1155,6 @@ The current branch is kept, with everything that the clients have done.</source>
     <message>
         <source>A flaky finding may be a race in the program. To rule out that parallel runs share a file or a port, use %1.</source>
         <translation>偶发的问题可能是程序中的竞态。要排除并行运行共用文件或端口的可能，请使用 %1。</translation>
-    </message>
-    <message>
-        <source>These runs have no result, because %1 stopped them. They may hang, or only need more time: %2</source>
-        <translation>这些运行被 %1 停止，因此没有结果。它们可能已挂起，也可能只是需要更多时间：%2</translation>
     </message>
     <message>
         <source>nothing was tested: %1</source>

@@ -155,17 +155,23 @@ class Limits(FaultTestCase):
         self.assertRegex(output, r"\nresponse-lost at create /counter, about \d+ s\nsession-expired at create /counter, ")
         self.assertRegex(output, r"2 runs would take about \d+ s")
 
-    def test_time_limit_names_unfinished_run(self):
-        program = python("zk = connect(); zk.retry(zk.exists, '/a')\ntry: zk.exists('/b')\nexcept Exception: signal.pause()")
-        report = self.report(2, LOST, "--max-time=25s", "--timeout=1000s", "--jobs=2", *program)
-        self.assertEqual(report["counts"]["passed"], 1)
-        self.assertIn("only need more time: response-lost at exists /b", " ".join(report["notes"]))
+    def report_of_overdue_run(self, status, handler):
+        """The program's reaction to the fault starts when --max-time has passed."""
+        program = python("""
+zk = connect()
+if not os.path.exists('start'): os.mkdir('start')
+try: zk.exists('/a')
+except Exception:
+    time.sleep(max(0, os.path.getmtime('start') + 15 - time.time()))
+    """ + handler)
+        return self.report(status, LOST, "--max-time=15s", "--timeout=20s", "--jobs=1", *program)
+
+    def test_time_limit_lets_slow_run_finish(self):
+        self.assertEqual(self.report_of_overdue_run(0, "pass")["counts"]["passed"], 1)
 
     def test_time_limit_does_not_turn_a_hang_into_a_pass(self):
-        program = python("zk = connect()\nfor path in 'abcdef': zk.retry(zk.exists, '/' + path)\n"
-                         "try: zk.exists('/last')\nexcept Exception: signal.pause()")
-        report = self.report(2, LOST, "--max-time=40s", "--timeout=1000s", *program)
-        self.assertEqual(report["counts"]["passed"], 6)
+        [finding] = self.report_of_overdue_run(1, "signal.pause()")["findings"]
+        self.assertEqual((finding["outcome"], finding["runs"][0]["attempts"]), ("hang", 1))
 
     def test_too_few_faults_reached(self):
         program = """

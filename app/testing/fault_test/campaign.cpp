@@ -76,6 +76,7 @@ public:
 
 private:
     using Runs = std::vector<FaultRun*>;
+    using Need = TrialPool::Need;
     using Handler = std::function<Result<void>(std::size_t, const RunResult&, const FaultTrial&)>;
 
     // The stages, in order.
@@ -109,19 +110,19 @@ private:
     ProgramHistory historyOf(const RunResult& result) const;
     ProgramTraits traits() const;
 
-    Result<void> runWithFaults(const QString& stage, const Runs& runs, int jobs);
+    Result<void> runWithFaults(const QString& stage, const Runs& runs, int jobs, Need need = Need::MustFinish);
     Result<void> onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial);
     /// Stores the first attempt in the run, without its protected values.
     void describeAttempt(FaultRun& run, const Judgment& judgment, const RunResult& result,
                          const ProtectedData& secrets);
     void reserveTimeToConfirm(const FaultRun& run);
-    std::vector<TrialPool::Task> tasksFor(const Runs& runs) const;
+    std::vector<TrialPool::Task> tasksFor(const Runs& runs, Need need = Need::Optional) const;
     /// Returns the selected runs that have not reached their fault yet, the most valuable one first.
     Runs openRuns();
 
-    /// Returns the indices of the tasks that the end of --max-time has stopped.
-    Result<std::vector<std::size_t>> runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
-                                              const Handler& handle, const TrialPool::Rank& rankOf = {});
+    /// Returns how many tasks --max-time has left out or killed.
+    Result<std::size_t> runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
+                                 const Handler& handle, const TrialPool::Rank& rankOf = {});
     TrialSteps steps() const { return {m_options, m_profile}; }
     CampaignNotes notes() const { return {m_options, m_profile}; }
     Baseline::Options baselineOptions() const { return {m_options.ignoredZnodes, m_options.ignoredLines}; }
@@ -361,9 +362,9 @@ Result<void> Campaign::learnRestarts(const std::vector<InjectionPoint>& points, 
         if (result.hasPassed() || hasAllowedError) passed[instanceOfTask[index]].push_back(result.history);
         return Result<void>();
     };
-    const auto stopped = runTasks(tr("Running the program twice in a row"), tasks, m_jobs, keep);
-    QS_TRY(stopped);
-    if (!stopped->empty()) return outOfTimeError();
+    const auto leftOut = runTasks(tr("Running the program twice in a row"), tasks, m_jobs, keep);
+    QS_TRY(leftOut);
+    if (*leftOut > 0) return outOfTimeError();
 
     for (const std::size_t instance : instances) {
         if (passed[instance].size() < SecondRuns) {
@@ -396,9 +397,9 @@ Result<void> Campaign::fireDoubtfulWatches() {
         if (reactsToEvent(result.history, paths[index], *m_baseline)) m_doubtfulWatches.erase({paths[index]});
         return Result<void>();
     };
-    const auto stopped = runTasks(tr("Checking which watches the service needs"), tasks, m_jobs, keep);
-    QS_TRY(stopped);
-    if (!stopped->empty()) return outOfTimeError();
+    const auto leftOut = runTasks(tr("Checking which watches the service needs"), tasks, m_jobs, keep);
+    QS_TRY(leftOut);
+    if (*leftOut > 0) return outOfTimeError();
 
     m_report.notes << CampaignNotes::aboutDoubtfulWatches(m_doubtfulWatches);
     return {};
@@ -430,9 +431,9 @@ Result<void> Campaign::rehearseEnding(const ProgramTraits& traits) {
             m_failedHandover = result.message;
         return Result<void>();
     };
-    const auto stopped = runTasks(tr("Trying the end of a run without faults"), tasks, m_jobs, keep);
-    QS_TRY(stopped);
-    if (!stopped->empty()) return outOfTimeError();
+    const auto leftOut = runTasks(tr("Trying the end of a run without faults"), tasks, m_jobs, keep);
+    QS_TRY(leftOut);
+    if (*leftOut > 0) return outOfTimeError();
 
     if (handoverFailure) {
         m_report.notes
@@ -471,12 +472,6 @@ Result<void> Campaign::injectFaults() {
     m_isSearching = true;
     QS_TRY(runWithFaults(tr("Injecting faults"), openRuns(), m_jobs));
     m_isSearching = false;
-
-    for (FaultRun& run : m_report.runs) {
-        if (!run.plan.isSelected() || run.judgment.outcome != FaultOutcome::NotRun) continue;
-        run.plan.exclusion = Exclusion::MaxTime;
-        m_output.printRun(run);
-    }
 
     // A race can keep a run from reaching its request, and a service may connect only when it is used.
     for (FaultRun* run : openRuns())
@@ -597,8 +592,8 @@ VirtualTime Campaign::timeLeftAfter(VirtualTime search) {
 Result<void> Campaign::confirmFindings() {
     m_pool.setReserve({});
     const auto [shortRuns, longRuns] = confirmations();
-    QS_TRY(runWithFaults(tr("Confirming findings"), shortRuns, 1));
-    QS_TRY(runWithFaults(tr("Confirming findings"), longRuns, m_jobs));
+    QS_TRY(runWithFaults(tr("Confirming findings"), shortRuns, 1, Need::Optional));
+    QS_TRY(runWithFaults(tr("Confirming findings"), longRuns, m_jobs, Need::Optional));
 
     if (m_jobs > 1 && std::ranges::any_of(m_report.runs, &FaultRun::isFlaky)) {
         const QString oneJob = m_options.usesFixture ? u"jobs=1"_s : u"--jobs 1"_s;
@@ -625,17 +620,12 @@ Result<void> Campaign::checkCoverage() const {
                 .arg(*m_failedHandover));
 
     const int attempted = m_report.attemptedCount();
-    const bool mayHaveCutOffFailure = m_report.unfinishedCount > 0 && m_pool.hasKilledOverdueTask();
-    if (m_report.hasReachedEnough() && !mayHaveCutOffFailure) {
+    if (m_report.hasReachedEnough()) {
         // Only a shard may be empty.
         const auto lacksTime = [](const FaultRun& run) { return run.plan.exclusion == Exclusion::MaxTime; };
         if (attempted == 0 && std::ranges::any_of(m_report.runs, lacksTime)) return outOfTimeError();
         return {};
     }
-
-    if (const int count = m_report.unfinishedCount)
-        return plainError(
-            tr("too little was tested: %n run(s) did not finish; raise %1", nullptr, count).arg(spell(u"max-time"_s)));
 
     if (const int count = m_report.countOf(FaultOutcome::NotTested); count > m_report.countOf(FaultOutcome::NotReached))
         return plainError(tr("too little was tested: %1 of %2 runs had to be stopped").arg(count).arg(attempted));
@@ -729,15 +719,15 @@ ProgramHistory Campaign::historyOf(const RunResult& result) const {
 
 // --- Runs with faults
 
-std::vector<TrialPool::Task> Campaign::tasksFor(const Runs& runs) const {
+std::vector<TrialPool::Task> Campaign::tasksFor(const Runs& runs, Need need) const {
     std::vector<TrialPool::Task> out;
     for (const FaultRun* run : runs)
-        out.push_back(
-            {steps().forFault(run->plan), steps().limitFor(run->plan.inject.fault), run->duration, run->plan.kind()});
+        out.push_back({steps().forFault(run->plan), steps().limitFor(run->plan.inject.fault), run->duration,
+                       run->plan.kind(), need});
     return out;
 }
 
-Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int jobs) {
+Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int jobs, Need need) {
     // A run that resembles failed ones probably repeats their finding. It still precedes the setup of a service.
     std::vector<int> ranks;
     for (const FaultRun* run : runs)
@@ -750,18 +740,12 @@ Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int
             if (isFailure(run.judgment.outcome) && run.plan.resembles(runs[other]->plan)) ++ranks[other];
         return out;
     };
-    const auto stopped =
-        runTasks(stage, tasksFor(runs), jobs, handle, [&ranks](std::size_t index) { return ranks[index]; });
-    QS_TRY(stopped);
+    QS_TRY(runTasks(stage, tasksFor(runs, need), jobs, handle, [&ranks](std::size_t index) { return ranks[index]; }));
 
-    QStringList unfinished;
-    for (const std::size_t index : *stopped)
-        if (runs[index]->attemptCount == 0) unfinished << runs[index]->title();
-    m_report.unfinishedCount += static_cast<int>(unfinished.size());
-    if (!unfinished.isEmpty()) {
-        m_report.notes
-            << tr("These runs have no result, because %1 stopped them. They may hang, or only need more time: %2")
-                   .arg(spell(u"max-time"_s), joinedForNote(unfinished));
+    for (FaultRun* run : runs) {
+        if (run->judgment.outcome != FaultOutcome::NotRun) continue;
+        run->plan.exclusion = Exclusion::MaxTime;
+        m_output.printRun(*run);
     }
     return {};
 }
@@ -827,9 +811,9 @@ Campaign::Runs Campaign::openRuns() {
 
 // --- All runs
 
-Result<std::vector<std::size_t>> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks,
-                                                    int jobs, const Handler& handle, const TrialPool::Rank& rankOf) {
-    if (tasks.empty()) return std::vector<std::size_t>();
+Result<std::size_t> Campaign::runTasks(const QString& stage, const std::vector<TrialPool::Task>& tasks, int jobs,
+                                       const Handler& handle, const TrialPool::Rank& rankOf) {
+    if (tasks.empty()) return 0UZ;
 
     std::size_t done = 0;
     const auto printProgress = [&](VirtualTime search) {

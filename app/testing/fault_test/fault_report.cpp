@@ -140,8 +140,8 @@ std::vector<FaultReport::Finding> FaultReport::findings() const {
 
 bool FaultReport::hasReachedEnough() const {
     constexpr int RunsPerToleratedMiss = 5;
-    const int missed = countOf(FaultOutcome::NotReached) + countOf(FaultOutcome::NotTested) + unfinishedCount;
-    return RunsPerToleratedMiss * missed <= attemptedCount() + unfinishedCount;
+    const int missed = countOf(FaultOutcome::NotReached) + countOf(FaultOutcome::NotTested);
+    return RunsPerToleratedMiss * missed <= attemptedCount();
 }
 
 int FaultReport::attemptedCount() const {

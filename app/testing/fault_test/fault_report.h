@@ -46,7 +46,6 @@ public:
     QStringList notes;
     QString error;                              ///< Why the test is incomplete, or empty.
     std::optional<VirtualTime> dryRunEstimate;  ///< Set if the runs are only listed.
-    int unfinishedCount = 0;                    ///< The runs that the end of --max-time has stopped.
     bool comparesNothing = false;               ///< The program leaves no data and no output, and has no probes.
     bool allowsErrors = false;
     bool usesFixture = false;  ///< The texts name the arguments of the marker of pytest instead of options.
@@ -58,7 +57,7 @@ public:
     int countOf(FaultOutcome outcome) const;
     /// Returns the number of runs that have an outcome.
     int attemptedCount() const;
-    /// Returns false if so many attempted runs were not reached, tested or finished that the absence of findings means
+    /// Returns false if so many attempted runs were not reached or not tested that the absence of findings means
     /// little.
     bool hasReachedEnough() const;
     /// Returns the indices of the selected runs, in the order in which they are made.

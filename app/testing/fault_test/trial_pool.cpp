@@ -75,8 +75,8 @@ VirtualTime TrialPool::forecast(const std::vector<Task>& tasks, int jobs,
     return estimate(rest, jobs);
 }
 
-Result<std::vector<std::size_t>> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Handler& handle,
-                                                const Rank& rankOf) {
+Result<std::size_t> TrialPool::run(const std::vector<Task>& tasks, int jobs, const Handler& handle,
+                                   const Rank& rankOf) {
     constexpr int WakeUpIntervalMs = 20;
     QTimer wakeUp;  // The limits of a trial expire without an event.
     wakeUp.start(WakeUpIntervalMs);
@@ -88,14 +88,17 @@ Result<std::vector<std::size_t>> TrialPool::run(const std::vector<Task>& tasks, 
     };
 
     const auto hasTimeFor = [this](const Task& task) {
-        return m_deadline.isForever() || (task.estimate + m_reserve).ms() < m_deadline.remainingTime();
+        if (m_deadline.isForever() || task.need == Need::MustRun) return true;
+        return (task.estimate + m_reserve).ms() < m_deadline.remainingTime();
     };
 
     std::map<std::size_t, VirtualTime> durations;
     std::vector<std::size_t> waiting(tasks.size());
     std::iota(waiting.begin(), waiting.end(), 0);
-    while ((!waiting.empty() || !trials.empty()) && !m_deadline.hasExpired()) {
+    while (!waiting.empty() || !trials.empty()) {
         if (m_isInterrupted()) return plainError(tr("the test was interrupted, so the results are incomplete"));
+        if (m_deadline.hasExpired())
+            std::erase_if(trials, [&tasks](const auto& each) { return tasks[each.first].need == Need::Optional; });
 
         if (!waiting.empty() && hasRoom()) {
             const auto next = rankOf ? std::ranges::min_element(waiting, {}, rankOf) : waiting.begin();
@@ -119,18 +122,7 @@ Result<std::vector<std::size_t>> TrialPool::run(const std::vector<Task>& tasks, 
         QS_TRY(handle(ended->first, ended->second));
         trials.erase(ended);
     }
-
-    std::vector<std::size_t> killed;
-    killed.reserve(trials.size());
-    for (const auto& [index, trial] : trials) {
-        killed.push_back(index);
-
-        VirtualTime usual = tasks[index].estimate;
-        for (const auto& [other, duration] : durations)
-            if (tasks[other].kind == tasks[index].kind) usual = std::max(usual, duration);
-        if (trial.elapsedMs() > usual.ms() * 3 / 2) m_hasKilledOverdueTask = true;
-    }
-    return killed;
+    return tasks.size() - durations.size();
 }
 
 }  // namespace qs::testing
