@@ -479,37 +479,43 @@ Result<void> Campaign::injectFaults() {
     return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
 }
 
-/// A run with a fault lasts longer than those without, and what a service holds may change with time alone.
+/// A run with a fault lasts longer than those without, and what a service holds may change with time alone. These runs
+/// decide whether a failure is real, so --max-time does not apply to them.
 Result<void> Campaign::repeatStaleFootprints() {
-    using enum Symptom;
-    constexpr std::array Symptoms{LeakedSession, LostWatch, MissingEphemeral, OrphanedEphemeral};
     Runs failed;
     VirtualTime longest;
     for (FaultRun& run : m_report.runs) {
-        if (!std::ranges::contains(Symptoms, run.judgment.symptom)) continue;
+        if (!run.judgment.missesLearnedCount) continue;
         failed.push_back(&run);
-        longest = std::max(longest, steps().estimateFor(run.plan.inject.fault));
+        longest = std::max(longest, run.duration);
     }
-    if (failed.empty() || !m_options.isService()) return {};
+    if (failed.empty()) return {};
 
-    const TrialPool::Task task{steps().forIdleTime(longest), steps().limitFor(std::nullopt), longest};
+    const std::string stepsBefore = steps().forControl();
+    const TrialPool::Task task{.steps = steps().forIdleTime(longest),
+                               .limit = steps().limitFor(std::nullopt),
+                               .estimate = longest,
+                               .need = Need::MustRun};
     const auto keep = [this](std::size_t, const RunResult& result, const FaultTrial&) {
-        if (result.hasPassed()) m_footprintRuns.push_back(historyOf(result));
+        if (!result.hasPassed()) return Result<void>();
+
+        m_footprintRuns.push_back(historyOf(result));
+        m_profile.add(m_footprintRuns.back(), m_profile.duration, m_options);
         return Result<void>();
     };
-    m_pool.setReserve({});
     QS_TRY(runTasks(tr("Running without faults again"), {task}, 1, keep));
 
-    const std::vector<scenario::ExpectProgram> before = m_profile.footprint;
     learnFootprint();
-    if (m_profile.footprint == before) return {};
+    if (steps().forControl() == stepsBefore) return {};
 
+    // A young service that has lost a session would pass for an old one that has closed it.
+    m_profile.settlingTime = longest;
     for (FaultRun* run : failed) {
         m_files.discard(*run);
         *run = {.plan = run->plan, .duration = run->duration};
         m_output.printRun(*run);
     }
-    return runWithFaults(tr("Repeating inconclusive runs"), failed, m_jobs);
+    return runWithFaults(tr("Repeating inconclusive runs"), failed, m_jobs, Need::MustRun);
 }
 
 /// A failure is a finding only if it needs the fault. These runs also show what changes with time, such as a date.

@@ -96,6 +96,14 @@ std::optional<Symptom> symptomOfRetry(const ProgramHistory& history) {
     return std::nullopt;
 }
 
+bool missesLearnedCount(const RunResult& run) {
+    using enum Condition;
+    if (run.ending != RunResult::Ending::ConditionFailed) return false;
+
+    if (const auto* step = run.failedZnodeStep()) return step->minCount > 1;
+    return run.failedCondition(Sessions) || run.failedCondition(Ephemerals) || run.failedCondition(Watchers);
+}
+
 class Judge {
 public:
     Judge(const command::Inject& inject, const RunResult& run, const Baseline& baseline,
@@ -506,6 +514,7 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const Baseli
 
     Judgment out = judge.judgeEffect();
     out.hasReturnedTooLate = isFailure(out.outcome) && run.history.hasReturnedTooLate;
+    out.missesLearnedCount = missesLearnedCount(run);
     return out;
 }
 

@@ -124,6 +124,8 @@ struct Judgment {
     bool hasReturnedTooLate = false;
     /// The run has passed only because a correct program may skip a sequence number.
     bool hasSkippedSequenceNumber = false;
+    /// A service has failed only by a number of sessions, znodes or watches that the runs without faults have shown.
+    bool missesLearnedCount = false;
 };
 
 /// Compares a run with those without faults. The data and the output of a service are not compared, because it never

@@ -169,9 +169,9 @@ std::string TrialSteps::handOver(VirtualTime limit) const {
 
 /// Every run of a service ends like this. The service keeps working, holds what it holds without faults, and can lead.
 std::string TrialSteps::demandProof(VirtualTime limit) const {
-    std::string out = expectSessions(limit) + waitLine(m_options.observationTime) +
-                      expectWorking(limit, m_profile.znodeCounts) + expectSessions(limit) +
-                      expectProbe(Probe::Check, limit);
+    const VirtualTime observationTime = std::max(m_options.observationTime, m_profile.settlingTime);
+    std::string out = expectSessions(limit) + waitLine(observationTime) + expectWorking(limit, m_profile.znodeCounts) +
+                      expectSessions(limit) + expectProbe(Probe::Check, limit);
     for (ExpectProgram step : m_profile.footprint) {
         step.timeout = limit;
         const bool canFail = step.maxCount || (step.count > 0 && step.condition != Condition::Sessions);

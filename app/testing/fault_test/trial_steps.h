@@ -16,6 +16,8 @@ struct ProgramProfile {
     /// For each pattern of --znode, the matches that a service always has at the end.
     std::map<std::string, std::size_t> znodeCounts = {};
     std::vector<scenario::ExpectProgram> footprint = {};  ///< See footprintOf().
+    /// If what a service holds changes with time alone, the age at which that was seen. Runs then observe it this long.
+    VirtualTime settlingTime = {};
     bool canRepeatWorkload = false;  ///< The workload and the check also succeed if the workload runs twice.
     bool canHandOver = false;        ///< The instances lead in turn if each leader is taken away.
 
