@@ -8608,6 +8608,14 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>The service lost its watch on the children of %1</source>
         <translation>服务丢失了对 %1 子节点的 Watch</translation>
     </message>
+    <message>
+        <source>Before the reader continued, no other session changed what it had read.</source>
+        <translation>在读取方继续之前，没有其他会话更改它所读取的内容。</translation>
+    </message>
+    <message>
+        <source>Before the reader continued, another program sent %1.</source>
+        <translation>在读取方继续之前，另一个程序发送了 %1。</translation>
+    </message>
 </context>
 <context>
     <name>Explore</name>
@@ -9252,6 +9260,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>Not tested: %1.</source>
         <translation>未测试：%1。</translation>
+    </message>
+    <message>
+        <source>In these runs, nothing changed between the delayed read and the next request, so they cannot show whether the program would miss a change: %1</source>
+        <translation>在以下运行中，被延迟的读取与下一个请求之间没有发生任何变更，因此无法判断程序是否会遗漏变更：%1</translation>
     </message>
 </context>
 <context>

@@ -89,6 +89,7 @@ private:
     Result<void> rehearseEnding(const ProgramTraits& traits);
     void learnFootprint();
     Result<void> injectFaults();
+    Result<void> raceWorkloads();
     Result<void> repeatStaleFootprints();
     Result<void> runControls();
     Result<void> repeatStaleDifferences();
@@ -210,6 +211,7 @@ Result<void> Campaign::runStages() {
     if (m_options.isDryRun) return {};
 
     QS_TRY(injectFaults());
+    QS_TRY(raceWorkloads());
     QS_TRY(repeatStaleFootprints());
     if (!m_report.findings().empty()) {
         QS_TRY(runControls());
@@ -477,6 +479,30 @@ Result<void> Campaign::injectFaults() {
     for (FaultRun* run : openRuns())
         run->plan.followsWorkload = !momentOf(run->plan.inject).empty();
     return runWithFaults(tr("Repeating inconclusive runs"), openRuns(), m_jobs);
+}
+
+/// A slow response matters if its znode changes meanwhile, and only the workload can make a valid change. A run keeps
+/// its first result if that attempt does not succeed.
+Result<void> Campaign::raceWorkloads() {
+    Runs repeated;
+    std::map<FaultRun*, FaultRun> earlier;
+    for (FaultRun& run : m_report.runs) {
+        if (!run.judgment.hasLateWrite || !m_profile.canRepeatWorkload) continue;
+
+        earlier.emplace(&run, run);
+        run = {.plan = run.plan, .duration = run.duration};
+        run.plan.racesWorkload = true;
+        repeated.push_back(&run);
+    }
+
+    const Result<void> result = runWithFaults(tr("Repeating inconclusive runs"), repeated, m_jobs);
+
+    for (const auto& [run, before] : earlier) {
+        if (run->attemptCount > 0) continue;
+        *run = before;
+        m_output.printRun(*run);
+    }
+    return result;
 }
 
 /// A run with a fault lasts longer than those without, and what a service holds may change with time alone. These runs
@@ -757,7 +783,11 @@ Result<void> Campaign::runWithFaults(const QString& stage, const Runs& runs, int
 }
 
 Result<void> Campaign::onAttempt(FaultRun& run, const RunResult& result, const FaultTrial& trial) {
-    const Judgment judgment = judge(run.plan.inject, result, *m_baseline, m_options, m_restarts);
+    // A workload may rightly fail if the service has not finished the previous one.
+    const bool hasRaced = result.history.hasRace() && !result.failedProbes.contains(Probe::Workload);
+    const Judgment judgment = run.plan.racesWorkload && !hasRaced
+                                  ? Judgment{FaultOutcome::NotReached}
+                                  : judge(run.plan.inject, result, *m_baseline, m_options, m_restarts);
     const bool isFirst = run.attemptCount == 0;
 
     // The other runs with faults do not count, because an accepted line must not depend on the order of the runs.

@@ -291,19 +291,12 @@ QString Explainer::describeRole() const {
 /// Names the first write that a late response may have hidden.
 QString Explainer::describeMissedChange() const {
     if (m_inject.fault != RequestFault::SlowResponse || !m_history.faultedRequest) return {};
+    if (!m_history.hasRace()) return tr("Before the reader continued, no other session changed what it had read.");
 
-    const ProgramEvent& read = m_history.events[*m_history.faultedRequest];
-    for (const ProgramEvent& each : std::span(m_history.events).subspan(*m_history.faultedRequest + 1)) {
-        if (each.client == read.client && each.kind == ProgramEvent::Kind::Request) break;
-
-        const std::string& path = each.request.path;
-        const bool isReadPathOrChild =
-            each.write && path != "/" && (path == read.request.path || tree::parentPath(path) == read.request.path);
-        if (isReadPathOrChild && each.client != read.client)
-            return tr("Before the reader continued, session \"%1\" sent %2.")
-                .arg(shown(each.client), shown(each.request));
-    }
-    return {};
+    const RacingWrite& write = *m_history.racingWrite;
+    if (write.client.empty())
+        return tr("Before the reader continued, another program sent %1.").arg(shown(write.change));
+    return tr("Before the reader continued, session \"%1\" sent %2.").arg(shown(write.client), shown(write.change));
 }
 
 QStringList Explainer::describeLeaders() const {

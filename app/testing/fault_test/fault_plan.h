@@ -55,6 +55,7 @@ struct PlannedRun {
     Exclusion exclusion = Exclusion::None;
     std::size_t priority = 0;  ///< The position in the order in which the runs are made, the most valuable one first.
     bool followsWorkload = false;  ///< The idle service has a session only after its workload.
+    bool racesWorkload = false;    ///< The second workload runs while the fault holds a response.
     bool isSetup = false;          ///< See InjectionPoint.
 
     bool isSelected() const { return exclusion == Exclusion::None; }

@@ -197,6 +197,7 @@ QString FaultReport::summary() const {
 QStringList FaultReport::allNotes() const {
     QStringList missed;
     QStringList skipping;
+    QStringList unraced;
     QStringList interrupted;
     QStringList undecided;
     QStringList unanswered;
@@ -207,6 +208,7 @@ QStringList FaultReport::allNotes() const {
         if (run.judgment.outcome == FaultOutcome::NotReached) missed << run.title();
         if (run.judgment.outcome == FaultOutcome::NotTested) stopped[run.explanation.description] << run.title();
         if (run.judgment.hasSkippedSequenceNumber) skipping << run.title();
+        if (run.judgment.lacksRace) unraced << run.title();
         if (run.wasWorkloadInterrupted) interrupted << run.title();
         if (run.undecidedProbes.contains(Probe::Invariant)) undecided << run.title();
         if (run.undecidedProbes.contains(Probe::IsLeader)) unanswered << run.title();
@@ -223,6 +225,11 @@ QStringList FaultReport::allNotes() const {
         out << joinSentences({tr("Not tested: %1.").arg(joinedForNote(titles)), reason});
     if (!skipping.isEmpty())
         out << tr("These runs skipped a sequence number, which is not a finding: %1").arg(joinedForNote(skipping));
+    if (!unraced.isEmpty()) {
+        out << tr("In these runs, nothing changed between the delayed read and the next request, so they cannot show "
+                  "whether the program would miss a change: %1")
+                   .arg(joinedForNote(unraced));
+    }
     if (!interrupted.isEmpty() && !allowsErrors) {
         out << tr("In these runs, the workload failed while an instance was down, so --check was skipped. Make the "
                   "workload retry, or use --allow-errors: %1")

@@ -515,6 +515,9 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const Baseli
     Judgment out = judge.judgeEffect();
     out.hasReturnedTooLate = isFailure(out.outcome) && run.history.hasReturnedTooLate;
     out.missesLearnedCount = missesLearnedCount(run);
+    out.lacksRace =
+        out.outcome == FaultOutcome::Passed && inject.fault == RequestFault::SlowResponse && !run.history.hasRace();
+    out.hasLateWrite = out.lacksRace && run.history.racingWrite;
     return out;
 }
 

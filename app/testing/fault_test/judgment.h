@@ -126,6 +126,9 @@ struct Judgment {
     bool hasSkippedSequenceNumber = false;
     /// A service has failed only by a number of sessions, znodes or watches that the runs without faults have shown.
     bool missesLearnedCount = false;
+    /// The run has passed a slow response, but nothing has changed that the reader could have missed.
+    bool lacksRace = false;
+    bool hasLateWrite = false;  ///< Such a change came after the reader's next request.
 };
 
 /// Compares a run with those without faults. The data and the output of a service are not compared, because it never

@@ -273,6 +273,13 @@ std::string TrialSteps::forService(const PlannedRun& plan) const {
     if (disablesInstance(inject.fault))
         recovery.insert(0, "# The next step waits for the end of the fault.\n" + expectSessionCount(0, limit));
 
+    // The service is not used again afterward, because that would repair what it has missed.
+    if (plan.racesWorkload) {
+        const std::string workload = expectProbe(Probe::Workload, limit);
+        return injectLine(inject) + expectWorking(limit) + workload + awaitFault(inject.fault, twiceTheLearning) +
+               workload + recovery + demandProof(limit);
+    }
+
     const bool hasUnusedWorkload = m_options.probes.contains(Probe::Workload) && isIdleBeforeWorkload(plan);
     if (m_profile.canRepeatWorkload || hasUnusedWorkload) recovery += useAgain(limit);
     recovery += demandProof(limit);

@@ -7,6 +7,7 @@
 #include "app/testing/test_run/value_pattern.h"
 #include "engine/analysis/program_sessions.h"
 #include "engine/base/containers.h"
+#include "engine/base/enum_names.h"
 #include "engine/base/format.h"
 #include "engine/base/phrases.h"
 #include "engine/invariants/committed_order.h"
@@ -73,6 +74,7 @@ private:
     const tree::Tree& programTree() const { return m_treeBeforeProbes ? *m_treeBeforeProbes : m_out.lastTree; }
     /// Returns true if the transaction has changed the tree.
     bool apply(const tree::Txn& txn);
+    void observeRace(SessionId writer, const tree::TreeChange& change);
     FinalZnode finalZnodeOf(const std::string& path, const Znode& znode) const;
     void keepEphemerals(SessionId id, SessionLog& log);
     bool hasStartedOver(const SessionLog& log) const;
@@ -102,6 +104,16 @@ bool isPartOfFinalData(std::string_view path, const Znode& znode) {
     if (path == "/" || isSystemPath(path) || znode.kind == tree::ZnodeKind::Ephemeral) return false;
     const bool isEmptyContainer = znode.kind == tree::ZnodeKind::Container && dataOf(znode).empty();
     return !isEmptyContainer;
+}
+
+/// Returns true if the read would have another result after the change.
+bool outdates(const tree::TreeChange& change, const RequestPattern& read) {
+    const bool changesExistence = change.kind != tree::ChangeKind::DataChanged;
+    const bool readsChildren = read.operation == "getChildren" || read.operation == "getAllChildrenNumber";
+    if (change.path == read.path) return changesExistence || !readsChildren;
+
+    const bool mayReadChildren = readsChildren || read.operation == "multiRead";
+    return mayReadChildren && changesExistence && change.path != "/" && tree::parentPath(change.path) == read.path;
 }
 
 bool isWork(const ProgramEvent& event) {
@@ -344,6 +356,7 @@ bool HistoryReader::apply(const tree::Txn& txn) {
         const Znode* znode = m_out.lastTree.find(change.path);
         const bool isOverwritten = old && znode && dataOf(*old) != dataOf(*znode);
         if (isOverwritten && !m_treeBeforeProbes) m_previousData[change.path] = dataOf(*old);
+        if (isOverwritten || change.kind != tree::ChangeKind::DataChanged) observeRace(txn.session, change);
         if (change.kind != tree::ChangeKind::Created) continue;
         m_previousData.erase(change.path);
 
@@ -355,6 +368,24 @@ bool HistoryReader::apply(const tree::Txn& txn) {
         if (isServerChosen) m_out.sequenceNumbers.insert(*number);
     }
     return !changes.empty();
+}
+
+void HistoryReader::observeRace(SessionId writer, const tree::TreeChange& change) {
+    if (m_out.faultKind != RequestFault::SlowResponse || !m_out.faultedRequest || m_out.racingWrite) return;
+
+    const ProgramEvent& read = m_out.events[*m_out.faultedRequest];
+    const SessionLog* log = findLog(writer);
+    const std::string client = log ? log->client : std::string();
+    if (!read.response || client == read.client || !outdates(change, read.request)) return;
+
+    const auto isOfReader = [&read](const ProgramEvent& each) {
+        return each.kind == Kind::Request && each.client == read.client;
+    };
+    const std::string operation(enumName(change.kind, {"create", "delete", "setData"}));
+    m_out.racingWrite = {
+        .client = client,
+        .change = {operation, change.path},
+        .isInTime = std::ranges::none_of(std::span(m_out.events).subspan(*m_out.faultedRequest + 1), isOfReader)};
 }
 
 FinalZnode HistoryReader::finalZnodeOf(const std::string& path, const Znode& znode) const {

@@ -34,6 +34,13 @@ struct WatchTarget {
     auto operator<=>(const WatchTarget&) const = default;
 };
 
+/// A write of another session that has outdated the response to a delayed read.
+struct RacingWrite {
+    std::string client;  ///< Empty unless the session belongs to the program.
+    RequestPattern change;
+    bool isInTime = false;  ///< The write has preceded the reader's next request.
+};
+
 struct FinalZnode {
     std::string data;
     std::string owner = {};  ///< The client of an ephemeral znode, or empty.
@@ -93,6 +100,7 @@ struct ProgramHistory {
     std::optional<std::size_t> faultedRequest = {};      ///< The index of the request that has triggered that fault.
     RequestFault faultKind = RequestFault::RequestLost;  ///< Valid if `fault` is set.
     bool hasReturnedTooLate = false;  ///< After the fault, a client came back to a session that had timed out.
+    std::optional<RacingWrite> racingWrite = {};  ///< The first one. Set only for RequestFault::SlowResponse.
     VirtualTime endTime = {};
     std::int64_t startUnixMs = 0;                      ///< The wall-clock time at time 0.
     tree::Tree lastTree = {};                          ///< The committed tree at the end of the recording.
@@ -116,6 +124,8 @@ struct ProgramHistory {
     bool hasKeptConnections() const {
         return faultKind == RequestFault::SlowResponse || faultKind == RequestFault::StaleRead;
     }
+    /// Returns true if the data of a delayed read has changed before the reader's next request.
+    bool hasRace() const { return racingWrite && racingWrite->isInTime; }
     /// Returns true if the fault has hit a request, and the program has never sent that request again.
     bool hasDroppedFaultedRequest() const;
     /// Returns the instance that the fault has hit. Requires: `fault` is set.
