@@ -9590,6 +9590,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>the files of the run exceeded Quorumscope&apos;s limit of %1 MiB</source>
         <translation>运行的文件总量超过了 Quorumscope 的上限 %1 MiB</translation>
     </message>
+    <message>
+        <source>the test was skipped, or was expected to fail</source>
+        <translation>测试被跳过，或属于预期失败</translation>
+    </message>
 </context>
 <context>
     <name>FaultTrigger</name>

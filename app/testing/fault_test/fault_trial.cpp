@@ -158,6 +158,11 @@ bool FaultTrial::hasViolation() const {
     return reported && reported->verdict.kind == VerdictKind::InvariantViolated;
 }
 
+bool FaultTrial::wasSkipped() const {
+    constexpr int ExitSkipped = 77;  // _fault_test.py has the same number.
+    return m_options.usesFixture && m_process.failure() && m_process.failure()->code == ExitSkipped;
+}
+
 QByteArray FaultTrial::programOutput() const {
     if (m_options.usesFixture) return m_process.captured(QProcess::StandardOutput);
 
@@ -170,7 +175,7 @@ Result<RunResult::Ending> FaultTrial::ending() const {
     const QByteArray& errors = m_process.captured(QProcess::StandardError);
     if (m_options.usesFixture) {
         if (!QFile::exists(recordingPath())) return errorFromOutput(QString::fromUtf8(errors + programOutput()));
-        return m_stopReason.value_or(m_process.failure() ? Failed : Succeeded);
+        return m_stopReason.value_or(m_process.failure() && !wasSkipped() ? Failed : Succeeded);
     }
 
     const auto reported = outcome();
@@ -251,10 +256,12 @@ Result<RunResult> FaultTrial::result() const {
                   .standardOutput = QString::fromUtf8(printed),
                   .standardError = QString::fromUtf8(m_process.captured(QProcess::StandardError)),
                   .duration = duration,
-                  .protectedData = ProtectedData::of(recording)};
+                  .protectedData = ProtectedData::of(recording),
+                  .wasSkipped = wasSkipped()};
     // The output of pytest is its report. A test has assertions instead.
     out.history.printedLines = m_options.usesFixture ? PrintedLines() : printedLinesOf(printed);
-    if (m_options.usesFixture) out.message = tr("the test failed");
+    if (m_options.usesFixture)
+        out.message = out.wasSkipped ? tr("the test was skipped, or was expected to fail") : tr("the test failed");
 
     if (const auto reported = outcome()) {
         out.failedStep = reported->failedStep;

@@ -38,6 +38,7 @@ public:
 private:
     /// Returns nullopt if the run has printed no verdict. A fixture never does.
     std::optional<RunOutcome> outcome() const;
+    bool wasSkipped() const;
     QByteArray programOutput() const;
     Result<RunResult::Ending> ending() const;
     QString describe(const RunOutcome& outcome, const ProgramHistory& history) const;

@@ -513,6 +513,8 @@ Judgment judge(const command::Inject& inject, const RunResult& run, const Baseli
     if (!run.history.fault) return judge.judgeMissedFault();
 
     Judgment out = judge.judgeEffect();
+    if (run.wasSkipped && out.outcome == FaultOutcome::Passed) return {FaultOutcome::NotTested};
+
     out.hasReturnedTooLate = isFailure(out.outcome) && run.history.hasReturnedTooLate;
     out.missesLearnedCount = missesLearnedCount(run);
     out.lacksRace =

@@ -13,7 +13,7 @@
 
 namespace qs::testing {
 
-/// From worst to best. The first four are failures. NotTested means that Quorumscope could not finish the run.
+/// From worst to best. The first four are failures. NotTested means that the run was not finished.
 enum class FaultOutcome : std::uint8_t { Unsafe, Different, Hang, Error, Passed, NotReached, NotTested, NotRun };
 /// Returns the keyword, such as "not-reached".
 std::string_view toString(FaultOutcome outcome);
@@ -74,6 +74,7 @@ struct RunResult {
     QString standardError = {};   ///< Without its middle, if it is long.
     VirtualTime duration = {};
     ProtectedData protectedData = {};
+    bool wasSkipped = false;  ///< pytest has reported neither a pass nor a failure.
 
     bool hasPassed() const { return ending == Ending::Succeeded && failedProbes.empty(); }
     /// Returns the standard output, followed by the standard error.

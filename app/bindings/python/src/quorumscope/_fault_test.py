@@ -15,6 +15,7 @@ import pytest
 from ._programs import find_program
 
 SESSION_TIMEOUT_MS = 4000
+EXIT_SKIPPED = 77  # fault_trial.cpp has the same number.
 
 # Each run of a fault test gets the options of the pytest that has started it, wherever these come from. The options
 # below would overwrite the reports of that pytest, select other tests, or wait for the user.
@@ -30,6 +31,7 @@ class FaultRun:
     """The plugin of a pytest process that runs a test under one fault."""
 
     def __init__(self, config: Any) -> None:
+        self._has_passed = False
         # A path in addopts would add other tests.
         config.args[:] = [each for each in config.args if each in config.invocation_params.args] or config.args
         if not config.option.zookeeper_recording:  # The user is reproducing a finding.
@@ -50,6 +52,15 @@ class FaultRun:
         """Bypasses every plugin that would repeat a failed test, and so hide the failure."""
         runner: Any = item.config.pluginmanager.get_plugin("runner")
         return runner.pytest_runtest_protocol(item=item, nextitem=nextitem)
+
+    def pytest_runtest_logreport(self, report: Any) -> None:
+        if report.when == "call" or report.skipped:
+            self._has_passed = report.passed
+
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        """pytest also exits with 0 after a skip or an expected failure, which proves nothing about the fault."""
+        if session.exitstatus == 0 and not self._has_passed and session.config.option.zookeeper_recording:
+            session.exitstatus = EXIT_SKIPPED
 
 
 def marker_options(root: Path, *, faults: Sequence[str] = (), only: Sequence[str] = (), ignore: Sequence[str] = (),
