@@ -52,7 +52,8 @@ SHARED = """
 """
 
 MARKED = """
-    import threading, pytest
+    import contextlib, threading, time, pytest
+    from kazoo.exceptions import ConnectionLoss
     from kazoo.retry import KazooRetry
     from fixture_cases import other, zk
 
@@ -93,6 +94,25 @@ MARKED = """
             runs.write(".")
             if runs.tell() <= 2:
                 zk.exists("/job")
+
+    @pytest.mark.parametrize("give_up", [pytest.skip, pytest.xfail], ids=["skip", "xfail"])
+    @pytest.mark.fault_test(faults=["response-lost"], jobs=1)
+    def test_gives_up(zk, give_up):
+        try:
+            zk.exists("/a")
+        except ConnectionLoss:
+            give_up("no connection")
+
+    @pytest.mark.parametrize("method, has_id", [("expire_sessions", False), ("expire_sessions", True),
+                                                ("drop_connections", False), ("drop_connections", True)])
+    @pytest.mark.fault_test(faults=["session-expired"], jobs=1)
+    def test_own_fault(zookeeper, zk, method, has_id):
+        session = zk.client_id[0]
+        zk.add_listener(lambda state: time.sleep(0.5) if state == "SUSPENDED" else None)  # Delays the reconnection.
+        with contextlib.suppress(ConnectionLoss):
+            zk.exists("/a")
+        getattr(zookeeper, method)(session if has_id else None)
+        zookeeper.wait_for_client()
 
     @pytest.mark.fault_test(jobs=1)
     def test_injects(zookeeper, zk): zookeeper.inject("disconnect", zk.client_id[0])
@@ -182,6 +202,16 @@ class Marker(ProjectCase):
 
     def test_unreached_fault_is_no_finding(self):
         self.assertIn("too little was tested: 1 of 1", self.expect(1, *PYTEST, "-k", "test_unreached"))
+
+    def test_skip_under_fault_is_no_pass(self):
+        self.expect(1, *PYTEST, "-k", "test_gives_up")
+        self.check_report(dict.fromkeys(["test_gives_up[skip]", "test_gives_up[xfail]"], "failure: .*the test was skipped"))
+
+    def test_own_fault_waits_for_the_client(self):
+        self.expect(1, *PYTEST, "-k", "test_own_fault")
+        passed = "expire_sessions-False", "expire_sessions-True", "drop_connections-False"
+        self.check_report({**{f"test_own_fault[{each}]": "passed" for each in passed},
+                           "test_own_fault[drop_connections-True]": "failure: .*too little was tested"})
 
     def test_marked_test_cannot_inject(self):
         self.assertIn("cannot call inject()", self.expect(1, *PYTEST, "-k", "test_injects"))

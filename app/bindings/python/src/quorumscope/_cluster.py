@@ -9,7 +9,7 @@ import shlex
 import sys
 import uuid
 from pathlib import Path
-from typing import Any, Iterable, Mapping, NamedTuple
+from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, NoReturn
 
 from ._process import RESPONSE_TIMEOUT, QuorumscopeError, RunProcess
 
@@ -17,6 +17,7 @@ __tracebackhide__ = True  # pytest reports errors at the line of the test.
 
 RECORDINGS = "quorumscope-failures"
 WAIT_TIMEOUT = 30.0
+RECONNECT_TIMEOUT = 10.0
 MAX_FAILURE_LINES = 4
 MAX_FAILURE_LINE_LENGTH = 200
 POLL_INTERVAL = 0.02
@@ -119,7 +120,8 @@ class ZooKeeperCluster:
         self._has_failed = False
         self._frozen_clients: dict[int, str] = {}  # By session ID. A process stays frozen after its session has expired.
         self._may_have_pause = False  # inject() has armed or started a pause since the last heal().
-        self._is_fault_run = False  # The `fault_test` marker has reserved the only injected fault.
+        # Set in a run of the `fault_test` marker, which has reserved the only injected fault. It ends the run as not tested.
+        self._skip_fault_run: Callable[[str], NoReturn] | None = None
         self._process = RunProcess(options, lines)
         try:
             self.hosts: str = self._process.exchange()["hosts"]
@@ -147,35 +149,31 @@ class ZooKeeperCluster:
 
         Waits for up to 5 seconds until the clients have reconnected and found out, unless they are isolated."""
         self.wait_for_leader()
-        for client in self._clients(session):
-            self._request(f"expire client {client}")
+        # If the marker's fault has ended the sessions, the test's own assertions show whether the program recovers.
+        self._apply("expire client {}", self._find_clients(session) if self._skip_fault_run else self._clients(session))
         self.wait_for_leader()  # This step also waits until the sessions have ended.
         while self._request("sessions")["hasUnnoticedExpiry"]:
             self._request("wait 10ms")
 
     def drop_connections(self, session: int | None = None) -> None:
         """Resets the connections of the connected clients. Their sessions survive."""
-        for client in self._clients(session, connected=True):
-            self._request(f"drop client {client}")
+        self._apply("drop client {}", self._clients(session, connected=True))
 
     def drop_next_write_response(self, session: int | None = None) -> None:
         """Commits each connected client's next successful write, and closes the connection instead of responding.
 
         The client sees ConnectionLoss. The test fails unless each of the clients writes."""
-        for client in self._clients(session, connected=True):
-            self._request(f"drop response client {client}")
+        self._apply("drop response client {}", self._clients(session, connected=True))
 
     def isolate_clients(self, session: int | None = None) -> None:
         """Silently blocks the clients' traffic until heal(). If a session ends, the next new one inherits the fault."""
-        for client in self._clients(session):
-            self._request(f"cut client {client}")
+        self._apply("cut client {}", self._clients(session))
 
     def delay_clients(self, seconds: float, session: int | None = None) -> None:
         """Delays the clients' traffic until heal(). If a session ends, the next new one inherits the fault."""
         if seconds <= 0:
             raise ValueError("the delay must be positive; use heal() to remove a delay")
-        for client in self._clients(session):
-            self._request(f"delay client {client} {duration(seconds)}")
+        self._apply("delay client {} " + duration(seconds), self._clients(session))
 
     def kill_client(self, session: int) -> None:
         """Kills the session's process and its children. The session remains until it expires.
@@ -210,7 +208,7 @@ class ZooKeeperCluster:
         "slow-response" holds the response to that request, and everything behind it."""
         if session is None and on is None:
             raise ValueError("a fault needs a session, or a request such as on='create /jobs/*'")
-        if self._is_fault_run:
+        if self._skip_fault_run:
             raise QuorumscopeError("a test with the fault_test marker cannot call inject(), because the marker injects")
         if fault == "stale-read" and self.hosts.count(",") < 2:
             raise QuorumscopeError("a stale read needs at least three servers")
@@ -406,12 +404,43 @@ class ZooKeeperCluster:
     def _connected_sessions(self) -> list[Session]:
         return [each for each in self.sessions if each.server is not None]
 
-    def _clients(self, session: int | None, connected: bool = False) -> list[str]:
+    def _apply(self, statement: str, clients: Iterable[str]) -> None:
+        """Runs the statement for each client, with its name in place of {}."""
+        for client in clients:
+            for _ in self._attempts():
+                response = self._process.exchange(statement.format(client))
+                if response["ok"]:
+                    break
+            else:
+                raise QuorumscopeError(response["text"])
+
+    def _attempts(self) -> Iterator[None]:
+        """Yields once. The marker's fault can take a client or the leader away for a while, so its runs try longer."""
+        deadline = _now() + RECONNECT_TIMEOUT
+        yield
+        while self._skip_fault_run and _now() < deadline:
+            _pause()
+            yield
+
+    def _find_clients(self, session: int | None, connected: bool = False) -> list[str]:
         """Returns the names of the clients that a fault applies to."""
-        clients = [each.client for each in self.sessions
-                   if (session is None or each.id == unsigned(session)) and (each.server is not None or not connected)]
-        if not clients:
+        for _ in self._attempts():
+            selected = [each for each in self.sessions if session is None or each.id == unsigned(session)]
+            clients = [each.client for each in selected if each.server is not None or not connected]
+            has_ended = session is not None and not selected
+            if clients or has_ended:
+                break
+        return clients
+
+    def _clients(self, session: int | None, connected: bool = False) -> list[str]:
+        """Like _find_clients(), but fails if there is none."""
+        if clients := self._find_clients(session, connected):
+            return clients
+
+        if not self._skip_fault_run:
             subject = "no session is" if session is None else f"session {unsigned(session):#x} is not"
             raise QuorumscopeError(f"the fault would reach nobody, because {subject} "
                                    f"{'connected' if connected else 'open'}; call wait_for_client() first")
-        return clients
+        if session is not None and not self._find_clients(session):
+            self._skip_fault_run(f"session {unsigned(session):#x} has ended before the test's own fault")
+        raise QuorumscopeError(f"the client has not reconnected within {RECONNECT_TIMEOUT:g} s")

@@ -7,13 +7,10 @@ import os
 from pathlib import Path
 from typing import Any
 
-from ._cluster import WAIT_TIMEOUT, ZooKeeperCluster, quote
+from ._cluster import RECONNECT_TIMEOUT, WAIT_TIMEOUT, ZooKeeperCluster, quote
 from ._process import QuorumscopeError
 
 __tracebackhide__ = True
-
-# In seconds. A test may have stopped a shared client permanently, so the next test begins after this time in any case.
-RECONNECT_TIMEOUT = 10.0
 
 
 class SharedCluster(ZooKeeperCluster):
@@ -26,7 +23,7 @@ class SharedCluster(ZooKeeperCluster):
         """Waits until the cluster has recovered from the previous test, and starts a new audit."""
         self._expect("converged", WAIT_TIMEOUT)
         if self._had_faults:
-            with contextlib.suppress(QuorumscopeError):
+            with contextlib.suppress(QuorumscopeError):  # The test may have stopped a shared client permanently.
                 self.wait_for_client(len(self._shared_sessions), timeout=RECONNECT_TIMEOUT)
         self._expire_leftover_sessions()
 

@@ -132,7 +132,7 @@ def _join(item: Any, cluster: SharedCluster) -> None:
 
 def _attach(item: Any, cluster: ZooKeeperCluster, recording: Path) -> None:
     item._quorumscope = _Run(cluster, recording)
-    cluster._is_fault_run = bool(item.config.option.zookeeper_scenario)
+    cluster._skip_fault_run = pytest.skip if item.config.option.zookeeper_scenario else None
     for statement in statements_of(item.config.option.zookeeper_scenario, "inject "):
         cluster.execute(statement)
 
