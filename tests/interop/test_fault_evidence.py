@@ -16,6 +16,9 @@ QUICK = ["--observe=2s", "--timeout=10s"]
 ELECTION = ["--instances=2", HAS_ONE_LEADER, *QUICK]
 LAZY = ['--ready=test -e "$QUORUMSCOPE_RUN_DIR/listening"', *QUICK,
         "--workload=bash -c 'read answer < /dev/tcp/$QUORUMSCOPE_RUN_ADDRESS/8080'"]
+MIRROR = ['--ready=test -e "$QUORUMSCOPE_RUN_DIR/copy"', *QUICK, "--faults=slow-response", "--only=getData",
+          '--check=test "$(quorumscope znode get $ZOOKEEPER_HOSTS /config)" = "$(cat "$QUORUMSCOPE_RUN_DIR/copy")"']
+WRITE = "--workload=quorumscope znode set $ZOOKEEPER_HOSTS /config "
 DAEMON = [sys.executable, str(HERE / "fault_programs/daemon.py")]
 
 
@@ -83,6 +86,34 @@ class Evidence(FaultTestCase):
     def test_watch_of_a_service_that_connects_when_used(self):
         self.finds_bug("cache", "keeps-cache", [*LAZY, "--faults=session-expired", "--only=ready"],
                        "The service lost its watch on /config", "the number of sessions that watch /config is 0")
+
+    def test_each_type_of_watch(self):
+        options = ["--znode=/started", *QUICK, "--faults=session-expired", "--only=ready"]
+        self.finds_bug("watcher", "children", options, "The service lost its watch on the children of /jobs",
+                       "watch /jobs is 0, counting only child watches")
+        for bug, path in ("data", "/jobs"), ("present", "/present"), ("missing", "/missing"):
+            report = self.report(1, *options, *service("watcher", bug))
+            self.assertEqual([each["title"] for each in report["findings"]], ["The service lost its watch on " + path])
+            self.assertIn("its watches of exists on /closed; /opened.", " ".join(report["notes"]))
+
+    def test_change_between_read_and_watch(self):
+        run = self.finds_bug("mirror", "separate-watch", [*MIRROR, WRITE + "$$"],
+                             "The check failed: " + MIRROR[-1].partition("=")[2], "the --check command")
+        self.assertIn("another program sent setData /config", run["description"])
+
+    def test_slow_response_without_a_change_says_so(self):
+        report = self.report(0, *MIRROR, WRITE + "same", *service("mirror", "separate-watch"))
+        self.assertRegex(" ".join(report["notes"]), r"nothing changed between .*getData /config \(occurrence 2\)")
+
+    def test_session_that_closes_after_the_runs_without_faults(self):
+        options = ["--znode=/started", *QUICK, "--faults=isolate", "--only=ready"]
+        self.assertEqual(self.report(0, *options, *service("migrator", "correct"))["counts"]["passed"], 2)
+
+        # This run fails at an age at which a correct service still has both sessions.
+        self.environment["MIGRATION_SECONDS"] = "10"
+        options = ["--znode=/started", *QUICK, "--faults=session-expired", "--only=ready"]
+        [finding] = self.report(1, *options, *service("migrator", "gives-up"))["findings"]
+        self.assertEqual((finding["runs"][0]["symptom"], finding["flaky"]), ("not-recovered", False))
 
     def test_lost_acl(self):
         program = """

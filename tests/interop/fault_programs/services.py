@@ -191,6 +191,49 @@ def cache(bug):
             peer.sendall(value[0] + b"\n")
 
 
+def watcher(bug):
+    """Follows the data and the children of /jobs, an existing and a missing znode. A bug names the watch that it sets only
+    in its first session. Two more watches are left over from waits at its start."""
+    zk = connect()
+    for path in "/jobs", "/present", "/opened":
+        zk.retry(zk.ensure_path, path)
+    assert zk.retry(zk.exists, "/opened", print) and not zk.retry(zk.exists, "/closed", print)
+    first_session = session_of(zk)
+    reads = {"data": (zk.get, "/jobs"), "children": (zk.get_children, "/jobs"),
+             "present": (zk.exists, "/present"), "missing": (zk.exists, "/missing")}
+
+    def follow(watch):
+        for name, (read, path) in reads.items():
+            if name != bug or session_of(zk) == first_session:
+                read(path, watch)
+        zk.ensure_path("/started")
+
+    reconcile(zk, follow)
+
+
+def mirror(bug):
+    """Keeps the data of /config in the file "copy"."""
+    zk = connect()
+    zk.retry(zk.ensure_path, "/config")
+
+    def copy(watch):
+        data, _ = zk.get("/config", None if bug == "separate-watch" else watch)
+        (SHARED / "copy").write_bytes(data)
+        zk.exists("/config", watch)
+
+    reconcile(zk, copy)
+
+
+def migrator(bug):
+    """Closes a second session after a while. With the bug, it gives up the other one when that expires."""
+    threading.Timer(float(os.environ.get("MIGRATION_SECONDS", "6")), connect().stop).start()
+    zk = connect()
+    if bug == "gives-up":
+        zk.add_listener(lambda state: state == "LOST" and threading.Thread(target=zk.stop).start())
+    zk.retry(zk.ensure_path, "/started")
+    threading.Event().wait()
+
+
 def archive(rate):
     """Stores this many kB per second."""
     zk = connect()
