@@ -6967,6 +6967,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <source>%1 also lost %2.</source>
         <translation>%1 还失去了 %2。</translation>
     </message>
+    <message>
+        <source>Only a holder that watches its own znode notices its deletion.</source>
+        <translation>只有监听自己 znode 的持有者才会察觉它被删除。</translation>
+    </message>
 </context>
 <context>
     <name>EditorNotice</name>

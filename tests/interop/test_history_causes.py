@@ -215,6 +215,19 @@ class Clients(Case):
         self.cluster.ok("stop")
         self.assertEqual(self.effects("failed-requests"), [])
 
+    def test_label_is_accepted_and_never_used_again(self):
+        address = self.create()
+        for label in "AB":
+            owner = self.start_owner(address, timeout=10, path="/locks-" + label)
+            listed = require(lambda pid=owner.pid: self.listed("sessions", "--pid", pid), "the session is listed")
+            self.assertEqual(listed[0]["label"], label)
+
+            self.cluster.ok("exec", "expire client " + label)
+            effect = self.await_expiry(owner)
+            self.assertIn(effect["id"], self.history("explain", label, "--json").stdout)
+            owner.kill()
+            self.cluster.ok("restart")
+
     def test_names_survive_a_restart(self):
         address = self.create()
         first, second = (self.start_owner(address, timeout=10, path=path) for path in ("/first", "/second"))

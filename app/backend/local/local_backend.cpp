@@ -133,6 +133,7 @@ void LocalBackend::start() {
     m_frameTimer.start(FrameMs);
     m_membershipTimer.start(MembershipStepMs);
     startClients();
+    m_target->externalNames().programs().keepNumber(0, m_labelCount);
 
     emit timeSignals.speedChanged(1.0, {});
     m_servers.announceEndpoints();
@@ -191,6 +192,9 @@ void LocalBackend::onBatch(trace::BatchPtr batch) {
     constexpr std::size_t BytesPerBatch = 16'384;  // The statuses of the checkers, and reserved memory.
     m_unackedBytes.push_back(BytesPerBatch + trace::memorySize(*batch));
     emitBatch(std::move(batch));
+
+    const std::uint32_t labelCount = m_target ? m_target->externalNames().programs().lastNumber() : m_labelCount;
+    if (std::exchange(m_labelCount, labelCount) != labelCount) emit labelCountChanged(labelCount);
 
     if (m_trace.losses().lastWrite() == m_lastWrite) return;
     m_lastWrite = m_trace.losses().lastWrite();

@@ -21,6 +21,7 @@ struct LocalBackendOptions {
     /// The sessions that the cluster's previous run has left open. The servers restore them, but not their owners.
     std::vector<analysis::TracedSession> inheritedSessions = {};
     analysis::LastWrite inheritedWrite = {};  ///< The last write of the cluster's earlier runs.
+    std::uint32_t inheritedLabelCount = 0;    ///< The number of labels that those runs have used.
 };
 
 /// Returns the membership and timeouts that checkers and views need to interpret the trace.
@@ -61,6 +62,7 @@ public:
 signals:
     /// Follows the batch that has changed DataLossMonitor::lastWrite().
     void lastWriteChanged(const qs::analysis::LastWrite& write);
+    void labelCountChanged(std::uint32_t count);
 
 private:
     /// Emits commandFinished() once the servers have executed all control commands.
@@ -81,6 +83,7 @@ private:
     std::optional<RunScopes> m_runs;           ///< Set while the cluster is running.
     std::deque<std::size_t> m_unackedBytes;    ///< The size of each unacknowledged batch, oldest first.
     analysis::LastWrite m_lastWrite = m_options.inheritedWrite;  ///< As last announced.
+    std::uint32_t m_labelCount = m_options.inheritedLabelCount;  ///< As last announced.
     QTimer m_frameTimer{this};
     QTimer m_admissionTimer{this};
     QTimer m_membershipTimer{this};

@@ -54,6 +54,7 @@ public:
           m_history(cluster.historyDirectory(), {settingsOf(options), unixMsAt(*m_backend.backend().clockOrigin())},
                     cluster.maxHistoryBytes(), progress.historyFile),
           m_lastWrite(progress.lastWrite),
+          m_labelCount(progress.labelCount),
           m_progress(cluster),
           m_server(cluster, m_history.recording(), m_backend, m_dispatcher),
           m_readyPipe(readyPipe) {
@@ -64,6 +65,10 @@ public:
         connect(backend, &backend::Backend::batchReady, this, &Daemon::onBatch);
         connect(backend, &backend::LocalBackend::lastWriteChanged, this, [this](const analysis::LastWrite& write) {
             m_lastWrite = write;
+            saveProgress();
+        });
+        connect(backend, &backend::LocalBackend::labelCountChanged, this, [this](std::uint32_t count) {
+            m_labelCount = count;
             saveProgress();
         });
         connect(backend, &backend::Backend::messageLogged, this, [this](const Text& line) {
@@ -158,7 +163,9 @@ private:
         m_server.publishTrace();
     }
 
-    void saveProgress() { m_progress.save({.lastWrite = m_lastWrite, .historyFile = m_history.fileNumber()}); }
+    void saveProgress() {
+        m_progress.save({.lastWrite = m_lastWrite, .historyFile = m_history.fileNumber(), .labelCount = m_labelCount});
+    }
 
     /// No command can reach a daemon whose directory has been deleted. Another cluster may already have the same path,
     /// so nothing more may be written there. The kernel kills the servers when this process exits.
@@ -187,6 +194,7 @@ private:
     backend::CommandDispatcher m_dispatcher;
     HistoryWriter m_history;
     analysis::LastWrite m_lastWrite;
+    std::uint32_t m_labelCount;
     ProgressWriter m_progress;
     DaemonServer m_server;
     QTimer m_ownerTimer;
@@ -255,8 +263,10 @@ int runDaemon(const Cluster& cluster, int argc, char** argv) {
 
     const std::optional<ClusterProgress> saved = readProgress(cluster);
     const ClusterProgress progress = saved ? *saved : ClusterProgress{.lastWrite = lastWriteInHistory(cluster)};
-    const backend::LocalBackendOptions options{
-        .servers = *servers, .inheritedSessions = sessionsLeftOpen(cluster), .inheritedWrite = progress.lastWrite};
+    const backend::LocalBackendOptions options{.servers = *servers,
+                                               .inheritedSessions = sessionsLeftOpen(cluster),
+                                               .inheritedWrite = progress.lastWrite,
+                                               .inheritedLabelCount = progress.labelCount};
     return Daemon(cluster, **lock, options, progress, ready[1]).run();
 }
 

@@ -15,6 +15,7 @@ constexpr qsizetype ProgressFileBytes = 256;
 constexpr QLatin1String LastWriteKey("lastWrite");
 constexpr QLatin1String LastWriteTimeKey("lastWriteTimeMs");
 constexpr QLatin1String HistoryFileKey("historyFile");
+constexpr QLatin1String LabelCountKey("labelCount");
 
 }  // namespace
 
@@ -27,7 +28,8 @@ std::optional<ClusterProgress> readProgress(const Cluster& cluster) {
     if (!zxid) return std::nullopt;
 
     return ClusterProgress{.lastWrite = {.zxid = *zxid, .timeMs = json.value(LastWriteTimeKey).toInteger()},
-                           .historyFile = json.value(HistoryFileKey).toInt()};
+                           .historyFile = json.value(HistoryFileKey).toInt(),
+                           .labelCount = static_cast<std::uint32_t>(json.value(LabelCountKey).toInteger())};
 }
 
 void ProgressWriter::save(const ClusterProgress& progress) {
@@ -39,7 +41,8 @@ void ProgressWriter::save(const ClusterProgress& progress) {
 
     const QJsonObject json{{LastWriteKey, toQString(toHex(progress.lastWrite.zxid))},
                            {LastWriteTimeKey, qint64{progress.lastWrite.timeMs}},
-                           {HistoryFileKey, progress.historyFile}};
+                           {HistoryFileKey, progress.historyFile},
+                           {LabelCountKey, qint64{progress.labelCount}}};
     const QByteArray bytes =
         QJsonDocument(json).toJson(QJsonDocument::Compact).leftJustified(ProgressFileBytes - 1) + '\n';
     const bool isWritten = m_file.seek(0) && m_file.write(bytes) == bytes.size();

@@ -15,6 +15,7 @@ struct ClusterProgress {
     analysis::LastWrite lastWrite;
     /// The number of the history's file that has the newest records, or that would have them if they were stored.
     int historyFile = 0;
+    std::uint32_t labelCount = 0;  ///< The number of labels that processes have got.
 
     bool operator==(const ClusterProgress&) const = default;
 };

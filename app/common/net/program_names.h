@@ -58,6 +58,7 @@ public:
                                       const NameStatusLookup& statusOf);
     /// Records that the process had this number in an earlier run. No other process gets it or a lower one.
     void keepNumber(std::int64_t processId, std::uint32_t number);
+    std::uint32_t lastNumber() const { return m_lastNumber; }
     /// If the command addresses a client by the label of a process, runs it for each of that process's names, and
     /// returns the first success or else the first error. Otherwise, runs the command itself.
     Result<Text> executeByLabel(const command::Command& command, const NameStatusLookup& statusOf,

@@ -261,6 +261,7 @@ void RunViews::followPage() {
     if (m_frame.currentIndex() < 0) return;
 
     const QString page = m_window.currentPage();
+    m_run.viewState.setDebugging(page == u"debug");
     m_timeline->setShowLockHolders(page == u"recipes" || page == u"learn");
     m_playback->autoReplay().setAnimationVisible(page == u"explore");
     m_playback->autoReplay().setShowsFirstElection(m_info.isFreeRun);

@@ -170,6 +170,10 @@ QString clientName(SessionId session, const analysis::RequestTracker& requests) 
 }
 
 QString clientListName(SessionId session, const analysis::RequestTracker& requests) {
+    // A restarted program has the name of its predecessor.
+    const analysis::ClientProcess& owner = requests.directory().ownerOf(session);
+    if (!owner.label.empty()) return toQString(owner.label + " · " + owner.name);
+
     const std::string& name = requests.clientNameOf(session);
     return name.empty() ? toQString(session) : clientListName(name);
 }

@@ -70,7 +70,7 @@ QStringList DisruptionText::reason() const {
     }
 
     if (wasDisconnected) return {disconnect(client), tr("It deleted its own znode after it had reconnected.")};
-    if (m_disruption.closedAt.isNever()) return {tr("%1 deleted its own znode.").arg(client)};
+    if (!m_disruption.hasShutDownAfter(m_main)) return {tr("%1 deleted its own znode.").arg(client)};
     return {tr("%1 deleted its own znode and closed its session, as a process does when it is stopped.").arg(client)};
 }
 
@@ -104,16 +104,18 @@ QString DisruptionText::overlap() const {
             .arg(m_client, successor, start);
 
     const QString advice =
-        tr("That time is shorter if %1 stops working as soon as it loses its connection.").arg(m_client);
+        m_main.end == Claim::End::Deleted
+            ? tr("Only a holder that watches its own znode notices its deletion.")
+            : tr("That time is shorter if %1 stops working as soon as it loses its connection.").arg(m_client);
     if (both->end.isNever())
         return paragraphOf({tr("Nothing shows that %1 has learned of the loss, so both %1 and %2 may have acted as the "
                                "holder from %3 on.")
                                 .arg(m_client, successor, start),
                             advice});
 
-    const QString end = both->end == m_disruption.awareAt
-                            ? tr("%1 could not know of the loss until %2.")
-                            : tr("%1 had exited by %2, when its program was started again.");
+    QString end = tr("%1 could not know of the loss until %2.");
+    if (both->end == m_disruption.restartedAt) end = tr("%1 had exited by %2, when its program was started again.");
+    if (both->end == m_disruption.closedAt) end = tr("%1 closed its session at %2.");
     return paragraphOf({end.arg(m_client, exactTime(both->end)),
                         tr("Both %1 and %2 may have acted as the holder for up to %3.")
                             .arg(m_client, successor, durationText(both->length())),
@@ -179,7 +181,7 @@ QString DisruptionText::story() const {
     } else if (!otherLosses.isEmpty()) {
         out << tr("%1 also lost %2.").arg(m_client, listed);
     }
-    if (m_main.end == Claim::End::Released && !m_disruption.closedAt.isNever())
+    if (m_main.end == Claim::End::Released && m_disruption.hasShutDownAfter(m_main))
         out << tr("%1 closed its session at %2.").arg(m_client, exactTime(m_disruption.closedAt));
     return paragraphOf(out);
 }

@@ -109,9 +109,7 @@ RecordedReads recordedReads(const std::string& path, command::ClientVerb verb, b
 }
 
 QString clientNameOrSessionId(SessionId session, const analysis::RequestTracker& requests) {
-    // A restarted program has the name of its predecessor.
-    const analysis::ClientProcess& owner = requests.directory().ownerOf(session);
-    if (!owner.label.empty()) return toQString(owner.label + " · " + owner.name);
+    if (!requests.directory().ownerOf(session).label.empty()) return clientListName(session, requests);
 
     const std::string& name = requests.builtInClientNameOf(session);
     return name.empty() ? shortSessionName(session, requests) : toQString(name);

@@ -71,6 +71,10 @@ void ViewState::setLogCollapsed(bool collapsed) {
     if (std::exchange(m_isLogCollapsed, collapsed) != collapsed) emit mainViewChanged();
 }
 
+void ViewState::setDebugging(bool on) {
+    if (std::exchange(m_isDebugging, on) != on) emit debuggingChanged();
+}
+
 void ViewState::setPresenting(bool on) {
     if (std::exchange(m_isPresenting, on) != on) emit mainViewChanged();
 }

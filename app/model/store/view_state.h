@@ -60,6 +60,8 @@ public:
     bool areRecipesShown() const { return m_areRecipesShown; }
     bool isLogCollapsed() const { return m_isLogCollapsed; }
     bool isPresenting() const { return m_isPresenting; }
+    /// While this is true, views use clock times and hexadecimal zxids, as the logs of programs do.
+    bool isDebugging() const { return m_isDebugging; }
     /// Returns true while Keep writing is checked. Its writes are a load, of which only a sample is replayed.
     bool keepsWriting() const { return m_keepsWriting; }
 
@@ -84,6 +86,7 @@ public:
     void setRecipesShown(bool shown);
     void setLogCollapsed(bool collapsed);
     void setPresenting(bool on);
+    void setDebugging(bool on);
     void setKeepsWriting(bool on) { m_keepsWriting = on; }
 
 signals:
@@ -98,6 +101,7 @@ signals:
     void messageFilterChanged();
     /// Emitted when isSequenceDiagramShown(), areRecipesShown(), isLogCollapsed() or isPresenting() changes.
     void mainViewChanged();
+    void debuggingChanged();
     /// A view emits this to have the Recipes view show `path` as that recipe.
     void recipeRequested(qs::command::Recipe recipe, const std::string& path);
 
@@ -127,6 +131,7 @@ private:
     bool m_areRecipesShown = false;
     bool m_isLogCollapsed = false;
     bool m_isPresenting = false;
+    bool m_isDebugging = false;
     bool m_keepsWriting = false;
 };
 

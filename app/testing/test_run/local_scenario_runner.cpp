@@ -207,6 +207,9 @@ public:
         return true;
     }
     bool hasClient(const std::string& name) const override {
+        for (const auto& [connection, client] : m_model.state.clients())
+            if (!name.empty() && m_model.directory.ownerOf(client.session).label == name) return true;
+
         const Result<std::string> client = m_runner.m_program.resolveName(name);
         return client && std::ranges::contains(clientNames(), *client);
     }
@@ -465,7 +468,13 @@ void LocalScenarioRunner::applyNextRecord() {
 void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (!issued || !m_executed) return;
-    if (m_model->tables.text(issued->text) != *m_executed) return;
+
+    // The trace has the client's name instead of a label or a session ID.
+    command::Command expected = *m_executed;
+    const auto& recorded = m_model->tables.command(*issued);
+    const std::string* name = recorded ? command::clientFieldOf(*recorded) : nullptr;
+    if (name && command::clientFieldOf(expected)) expected = command::withClient(expected, *name);
+    if (m_model->tables.text(issued->text) != command::formatRedacted(expected)) return;
 
     m_executed.reset();
     observeUnseen(m_unseen.size());
@@ -632,7 +641,7 @@ LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCo
     }
 
     m_awaitingResponse = true;
-    m_executed = command::formatRedacted(*command);
+    m_executed = *command;
     m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
         m_awaitingResponse = false;
         if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);

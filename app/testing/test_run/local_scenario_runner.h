@@ -135,12 +135,12 @@ private:
     int m_timesDone = 0;      ///< number of times the current step's command has been executed
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     bool m_awaitingResponse = false;
-    std::optional<std::string> m_executed;  ///< a command that was sent but has not appeared in the trace yet
-    int m_pendingBarriers = 0;              ///< a canceled play() can leave one behind
-    VirtualTime m_effectsUpTo;              ///< when the last barrier was complete
-    VirtualTime m_runStart;                 ///< the time from which `at` steps are measured
-    bool m_forgetsHistory = false;          ///< events before m_runStart have yet to be forgotten
-    std::set<SessionId> m_earlierSessions;  ///< the sessions that were open at m_runStart
+    std::optional<command::Command> m_executed;  ///< a command that was sent but has not appeared in the trace yet
+    int m_pendingBarriers = 0;                   ///< a canceled play() can leave one behind
+    VirtualTime m_effectsUpTo;                   ///< when the last barrier was complete
+    VirtualTime m_runStart;                      ///< the time from which `at` steps are measured
+    bool m_forgetsHistory = false;               ///< events before m_runStart have yet to be forgotten
+    std::set<SessionId> m_earlierSessions;       ///< the sessions that were open at m_runStart
     bool m_seesOnlyProgram = false;
     bool m_isPlaying = false;
     std::function<void()> m_onStarted;       ///< set until the first step starts

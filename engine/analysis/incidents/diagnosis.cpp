@@ -615,7 +615,7 @@ std::vector<Cause> Diagnosis::causesOfDisruption(const Symptom& symptom, const E
     if (holding.end == Claim::End::Expired) return expiry ? expiry->causes : std::vector<Cause>();
     if (holding.end == Claim::End::Deleted) return {causeDuring(CauseKind::ZnodeDeleted, loss)};
     if (!disruption.disconnectedAt.isNever()) return causesOfDisconnect(symptom);
-    return {causeDuring(disruption.closedAt.isNever() ? CauseKind::Resigned : CauseKind::SessionClosed, loss)};
+    return {causeDuring(disruption.hasShutDownAfter(holding) ? CauseKind::SessionClosed : CauseKind::Resigned, loss)};
 }
 
 std::vector<Cause> Diagnosis::causesOfDisconnect(const Symptom& symptom) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <ranges>
 
 #include "engine/base/containers.h"
 #include "engine/base/phrases.h"
@@ -16,26 +17,37 @@ using Role = Holding::Role;
 constexpr VirtualTime MinTenure = VirtualTime::ofMs(10'000);
 /// Events of one session within this time belong together. So does the next holder of what the session has lost.
 constexpr VirtualTime MaxEpisodePause = VirtualTime::ofMs(30'000);
-/// A process that shuts down closes its session within this time after it has resigned.
-constexpr VirtualTime MaxShutdownTime = VirtualTime::ofMs(5000);
+/// A client that has waited for a lease gets it within this time after one is free.
+constexpr VirtualTime MaxWakeupTime = VirtualTime::ofMs(1000);
 /// What a client does within this time after it has reconnected is its reaction to the disconnect.
 constexpr VirtualTime MaxReconnectReaction = VirtualTime::ofMs(2000);
 /// A process can keep running long after its session has expired.
 constexpr VirtualTime MaxUnawareTime = VirtualTime::ofMs(600'000);
 constexpr VirtualTime MaxDisconnectPause = VirtualTime::ofMs(1000);
 
-/// Whether a word in the name begins like one of those that Flink, Solr, HBase, Kafka and Hadoop use for elections.
+/// Whether the name has one of the words that Flink, Solr, HBase, Kafka and Hadoop use for elections.
 bool namesElection(std::string_view name) {
-    const auto isLetter = [name](std::size_t at) { return std::isalpha(static_cast<unsigned char>(name[at])) != 0; };
-    for (const std::string_view stem : {"leader", "elect", "master", "controller", "primary"}) {
-        for (std::size_t at = name.find(stem.substr(1), 1); at != std::string_view::npos;
-             at = name.find(stem.substr(1), at + 1)) {
-            const bool isCapital = name[at - 1] == std::toupper(stem.front());
-            const bool beginsWord = name[at - 1] == stem.front() && (at == 1 || !isLetter(at - 2));
-            if (isCapital || beginsWord) return true;
-        }
-    }
+    static constexpr std::array<std::string_view, 11> Words{"leader",   "leaders",    "leadership", "elect",
+                                                            "election", "elections",  "elector",    "master",
+                                                            "masters",  "controller", "primary"};
+    const auto isInWord = [](unsigned char left, unsigned char right) {
+        return std::isalpha(left) != 0 && std::isalpha(right) != 0 &&
+               (std::isupper(left) != 0 || std::islower(right) != 0);
+    };
+    const auto toLower = [](unsigned char letter) { return std::tolower(letter); };
+
+    for (const auto word : name | std::views::chunk_by(isInWord))
+        for (const std::string_view known : Words)
+            if (std::ranges::equal(word, known, {}, toLower)) return true;
     return false;
+}
+
+/// Whether `next` has got what `lost` had, instead of something that both could have had.
+bool succeeds(const Claim& next, const Holding& lost, VirtualTime now) {
+    if (next.kind == Claim::Kind::Lease) return now - lost.lostAt <= MaxWakeupTime;
+
+    const auto contender = recipes::parseContender(tree::baseName(lost.znode));
+    return !next.isReader() || !contender || contender->kind != recipes::LockContender::Kind::Reader;
 }
 
 /// Adds the claim to the list unless it is there, and returns its entry. Returns null if the list is full.
@@ -83,8 +95,9 @@ bool isNotable(const Holding& holding, const Disruption& disruption) {
         case Claim::End::Released:
             break;
     }
-    const bool hasShutDown = disruption.closedAt <= holding.lostAt + MaxShutdownTime;
-    return holding.role == Role::Leadership && hasChangedHands && (isLong(holding) || hasShutDown);
+
+    return holding.role == Role::Leadership && hasChangedHands &&
+           (isLong(holding) || disruption.hasShutDownAfter(holding));
 }
 
 }  // namespace
@@ -198,9 +211,20 @@ void HolderMonitor::onResumed(SessionId id, VirtualTime now) {
 
 // --- Claims ----------------------------------------------------------------------------------------------------------
 
+bool HolderMonitor::Episode::isUnrelatedTo(const Claim& lost, VirtualTime now) const {
+    if (symptom.isOngoing()) return false;
+
+    const bool hasRecovered =
+        !symptom.as<Disruption>()->resumedAt.isNever() && now - lastEventAt > MaxReconnectReaction;
+    // Two processes can delete each other's znodes many times per second.
+    const bool isNextTerm =
+        roleOf(lost) == Role::Leadership && lost.createdAt >= symptom.start && lost.end != Claim::End::Deleted;
+    return hasRecovered || isNextTerm;
+}
+
 void HolderMonitor::onLost(const Claim& claim, VirtualTime now) {
     Episode* known = findValue(m_episodes, claim.session);
-    if (known && !known->detail().resumedAt.isNever() && now - known->lastEventAt > MaxReconnectReaction) {
+    if (known && known->isUnrelatedTo(claim, now)) {
         m_episodes.erase(claim.session);
         known = nullptr;
     }
@@ -215,7 +239,8 @@ void HolderMonitor::onLost(const Claim& claim, VirtualTime now) {
     }
 
     // The routine of a session is not a part of its next episode.
-    if (known && !known->isNotable && now - known->lastEventAt > MaxShutdownTime) m_episodes.erase(claim.session);
+    if (known && !known->isNotable && now - known->lastEventAt > Disruption::MaxShutdownTime)
+        m_episodes.erase(claim.session);
 
     Disruption& disruption = episodeOf(claim.session, now).detail();
     Holding* holding = holdingOf(disruption, claim);
@@ -227,7 +252,7 @@ void HolderMonitor::onLost(const Claim& claim, VirtualTime now) {
 
     // A lock can pass to a client that is gone.
     const ConnectionSpan* connection = m_clients.connectionOf(claim.session, now);
-    holding->wasKnownToClient = connection && connection->closedAt >= holding->since;
+    holding->wasKnownToClient = !connection || connection->closedAt >= holding->since;
 
     m_vacancies.emplace(holding->path, claim.session);
     m_vacancies.emplace(holding->znode, claim.session);
@@ -245,7 +270,11 @@ void HolderMonitor::forEachVacancy(const std::string& path, VirtualTime now, aut
             if (!isAtPath || holding.lostAt.isNever() || now - holding.lostAt > MaxEpisodePause) continue;
 
             change(*episode, holding);
-            isVacant = isVacant || holding.takenOverAt.isNever() || holding.end == Claim::End::Deleted;
+
+            // The watches on the parent of a registration matter only until one has fired.
+            const bool isSettled = holding.path != path && holding.role == Role::Registration && holding.wasWatched;
+            isVacant =
+                isVacant || (!isSettled && (holding.takenOverAt.isNever() || holding.end == Claim::End::Deleted));
         }
         each = isVacant ? std::next(each) : m_vacancies.erase(each);
     }
@@ -253,16 +282,25 @@ void HolderMonitor::forEachVacancy(const std::string& path, VirtualTime now, aut
 
 void HolderMonitor::onAcquired(const Claim& claim, VirtualTime now) {
     forEachVacancy(claim.path, now, [&](Episode& episode, Holding& holding) {
-        if (holding.path != claim.path || !holding.takenOverAt.isNever()) return;
+        if (holding.path != claim.path || !holding.takenOverAt.isNever() || !succeeds(claim, holding, now)) return;
 
         holding.successor = m_clients.ownerOf(claim.session);
         holding.takenOverAt = now;
         touch(episode, now);
     });
 
+    Episode* own = findValue(m_episodes, claim.session);
+    if (!own) return;
+
+    // A client that acquires a lock again knows that it had lost it.
+    const Holding& lost = own->detail().mainHolding();
+    if (lost.end == Claim::End::Deleted && lost.path == claim.path && own->detail().awareAt.isNever()) {
+        own->detail().awareAt = now;
+        m_touched.insert(claim.session);
+    }
+
     // A client that takes turns with others starts afresh each time.
-    const Episode* own = findValue(m_episodes, claim.session);
-    const bool isRoutine = own && !own->isNotable && !m_touched.contains(claim.session);
+    const bool isRoutine = !own->isNotable && !m_touched.contains(claim.session);
     if (isRoutine && roleOf(claim) == Role::Leadership) m_episodes.erase(claim.session);
 }
 
@@ -301,8 +339,10 @@ void HolderMonitor::check(VirtualTime now) {
         Episode& episode = each->second;
         Disruption& disruption = episode.detail();
         const TracedSession& session = m_clients.session(each->first);
-        const bool isUnaware = episode.isNotable && session.end == SessionEnd::Expired &&
-                               disruption.awareAt.isNever() && disruption.restartedAt.isNever();
+        const bool mayBeUnaware =
+            session.end == SessionEnd::Expired || (session.end == SessionEnd::None && disruption.overlap());
+        const bool isUnaware =
+            episode.isNotable && mayBeUnaware && disruption.awareAt.isNever() && disruption.restartedAt.isNever();
         if (isUnaware && !std::min(session.notifiedAt, session.replacedAt).isNever()) {
             disruption.awareAt = session.awareAt();
             if (session.isReplacedByRestart) disruption.restartedAt = session.replacedAt;

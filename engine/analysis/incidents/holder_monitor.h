@@ -26,6 +26,8 @@ private:
         bool isNotable = false;
 
         Disruption& detail() { return std::get<Disruption>(symptom.detail); }
+        /// Whether the loss begins another episode.
+        bool isUnrelatedTo(const Claim& lost, VirtualTime now) const;
     };
 
     /// Returns the session's episode, and begins one if there is none.

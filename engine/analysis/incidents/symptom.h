@@ -174,6 +174,8 @@ struct Holding {
 /// is the server from which it was disconnected, or None.
 struct Disruption {
     static constexpr std::size_t MaxHoldings = 50;
+    /// A process that shuts down closes its session within this time after it has resigned.
+    static constexpr VirtualTime MaxShutdownTime = VirtualTime::ofMs(5000);
 
     SessionId session = {};
     ClientProcess client = {};
@@ -195,6 +197,10 @@ struct Disruption {
         const auto lost = std::ranges::find_if(holdings, [](const Holding& each) { return !each.lostAt.isNever(); });
         return lost == holdings.end() || lost->role == Holding::Role::Registration ? holdings.front() : *lost;
     }
+    /// Whether the client has closed its session soon after it had lost the holding.
+    bool hasShutDownAfter(const Holding& holding) const {
+        return !closedAt.isNever() && closedAt - MaxShutdownTime <= holding.lostAt;
+    }
     bool hasChangedHands(const Holding& holding) const {
         // Clients without a name may or may not be the same.
         return !holding.takenOverAt.isNever() &&
@@ -205,7 +211,7 @@ struct Disruption {
     std::optional<Period> overlap() const {
         const Holding& holding = mainHolding();
         const bool isUnexpected = holding.end == Claim::End::Expired || holding.end == Claim::End::Deleted;
-        const Period both{holding.takenOverAt, std::min(awareAt, restartedAt)};
+        const Period both{holding.takenOverAt, std::min({awareAt, restartedAt, closedAt})};
         const bool wasExclusive = holding.role != Holding::Role::Registration && holding.wasKnownToClient;
         return wasExclusive && isUnexpected && hasChangedHands(holding) && both.start < both.end ? std::optional(both)
                                                                                                  : std::nullopt;

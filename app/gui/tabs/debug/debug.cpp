@@ -116,7 +116,7 @@ QWidget* DebugTab::createToolbar() {
 }
 
 void DebugTab::fitSearchHint() {
-    constexpr int IconsWidth = 60;
+    constexpr int IconsWidth = 40;
     const QString hint =
         m_hooks.logs ? tr("Time, session ID or address") : tr("Time, process, session ID, zxid or path");
     const bool fits = m_search->fontMetrics().horizontalAdvance(hint) + ui::scaled(IconsWidth) <= m_search->width();
@@ -268,6 +268,7 @@ ui::Tab DebugTab::describe(const model::ViewContext& context, const DebugTabHook
             .createView = [=] { return new DebugTab(context, hooks); },
             .hasPanels = false,
             .hasTimeBar = false,
+            .hasCaption = false,
             .showsEnsemble = hasSessions(context)};
 }
 

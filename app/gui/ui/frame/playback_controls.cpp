@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int TimelineGap = 12;
-constexpr int ClockWidth = 84;
+constexpr int ClockWidth = 100;
 constexpr int SpeedWidth = 96;  ///< Fits the widest name of a speed and the menu arrow.
 
 /// Creates a button that is visible only while `action` is enabled, and keeps its space meanwhile.

@@ -23,7 +23,8 @@ struct Tab {
     std::function<QWidget*()> createButtonRow = {};  ///< Creates the row of buttons above the view. Optional.
     bool hasWideButtonRow = false;                   ///< Whether that row also needs the space above the panels.
     bool hasPanels = true;                           ///< Whether the panels are offered next to the view.
-    bool hasTimeBar = true;                          ///< Whether the caption and the player are shown below the view.
+    bool hasTimeBar = true;                          ///< Whether the player is shown below the view.
+    bool hasCaption = true;                          ///< Whether the caption is shown above the player.
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's controls, and menu
     /// commands apply to the ensemble.
     bool showsEnsemble = hasPanels;

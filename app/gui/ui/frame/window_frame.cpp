@@ -205,7 +205,7 @@ void WindowFrame::updateBarVisibility() {
     const Tab& shown = m_tabs.at(m_current);
     m_tabStrip->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
     m_body->setPanelsOffered(shown.hasPanels && !m_presenterMode);
-    m_captionBar->setVisible(shown.hasTimeBar);
+    m_captionBar->setVisible(shown.hasTimeBar && shown.hasCaption);
 
     // Hide the lower bars when a lesson is presented in a short window. The lesson needs the space and has its own
     // navigation buttons.

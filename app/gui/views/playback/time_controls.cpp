@@ -5,6 +5,7 @@
 #include <QToolButton>
 #include <cmath>
 
+#include "app/common/strings/formatting.h"
 #include "app/common/strings/translation.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/playback/caption_controller.h"
@@ -33,6 +34,7 @@ TimeControls::TimeControls(const model::ViewContext& context, const PlaybackCont
                             .speed = playback.speedMenu()},
                            timeline, parent),
       m_index(context.run.index),
+      m_state(context.run.viewState),
       m_live(context.live) {
     ui::followFont(this, [timeline] { timeline->setFixedHeight(ui::scaled(TimelineHeight)); });
 
@@ -45,6 +47,7 @@ TimeControls::TimeControls(const model::ViewContext& context, const PlaybackCont
     connect(&m_index, &model::TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
     connect(&m_live, &model::LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
     connect(&m_index, &model::TraceIndex::cursorChanged, this, &TimeControls::refreshTime);
+    connect(&m_state, &model::ViewState::debuggingChanged, this, &TimeControls::refreshTime);
     refreshSpeed();
 }
 
@@ -82,6 +85,9 @@ void TimeControls::refreshTime() {
         clockLabel().setText(tr("not updating"));
     } else if (m_index.extent().isCatchingUp) {
         clockLabel().setText(tr("catching up"));
+    } else if (m_state.isDebugging() && m_index.extent().startUnixMs != 0) {
+        clockLabel().setText(timeText(m_index.now(), m_index.extent().startUnixMs));
+        return clockLabel().setToolTip({});
     } else {
         showTime(m_index.now().us);
     }

@@ -24,6 +24,7 @@ private:
     void refreshTimeSoon();
 
     const model::TraceIndex& m_index;
+    const model::ViewState& m_state;
     const model::LiveStatus& m_live;
     QTimer m_throttleTimer{this};  ///< Runs after each clock update until the next one is due.
     bool m_isClockStale = false;   ///< The time has changed since the last clock update.

@@ -4,6 +4,7 @@
 #include <QLocale>
 #include <algorithm>
 
+#include "app/common/strings/formatting.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/views/charts/axis_scale.h"
 
@@ -14,7 +15,9 @@ namespace {
 constexpr int MinTickDistance = 110;
 constexpr double MaxOverhang = 1000;  ///< How far pixelOf() goes beyond the ends of the axis.
 
-QString tickLabel(VirtualTime time, VirtualTime step) {
+QString tickLabel(VirtualTime time, VirtualTime step, std::int64_t startUnixMs) {
+    if (startUnixMs != 0) return timeText(time, startUnixMs).section(u'.', 0, step.ms() < 1000 ? 1 : 0);
+
     constexpr std::int64_t MinuteMs = 60'000;
     if (step.ms() >= MinuteMs && step.ms() % MinuteMs == 0)
         return QCoreApplication::translate("TimeAxis", "%1 min").arg(time.ms() / MinuteMs);
@@ -45,11 +48,12 @@ VirtualTime TimeAxis::timeAt(double x) const {
 std::vector<TimeAxis::Tick> TimeAxis::ticks() const {
     const VirtualTime minStep = timeAt(left + ui::scaled(MinTickDistance)) - from;
     const VirtualTime step = fromSeconds(timeTickInterval(inSeconds(minStep), 1));
-    const VirtualTime first{(from.us + step.us - 1) / step.us * step.us};
+    const std::int64_t offset = VirtualTime::ofMs(startUnixMs).us % step.us;
+    const VirtualTime first{(from.us + offset + step.us - 1) / step.us * step.us - offset};
 
     std::vector<Tick> out;
     for (VirtualTime time = first; time <= to; time = time + step)
-        out.push_back({pixelOf(time), tickLabel(time, step)});
+        out.push_back({pixelOf(time), tickLabel(time, step, startUnixMs)});
     return out;
 }
 

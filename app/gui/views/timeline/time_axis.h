@@ -28,6 +28,7 @@ struct TimeAxis {
     VirtualTime to;
     double left = 0;
     double right = 0;
+    std::int64_t startUnixMs = 0;  ///< If not 0, the ticks are clock times.
 
     /// Returns the x coordinate of `time`. Far outside the axis, it is limited to a value that is safe to paint.
     double pixelOf(VirtualTime time) const;

@@ -45,6 +45,7 @@ TimeBand::TimeBand(const model::TraceIndex& index, model::ViewState& state)
     m_resetZoom->hide();
 
     connect(m_resetZoom, &QToolButton::clicked, this, &TimeBand::resetZoom);
+    connect(&state, &model::ViewState::debuggingChanged, this, qOverload<>(&QWidget::update));
     connect(&index, &model::TraceIndex::restarted, this, [this] {
         m_band = TimeBandIndex(m_index.records(), m_index.intervals(), m_index.settings().membership);
         update();
@@ -140,7 +141,8 @@ void TimeBand::focusInEvent(QFocusEvent* event) {
 
 TimeAxis TimeBand::axis() const {
     const double margin = ui::scaled(AxisMargin);
-    return {m_shown.from, m_shown.to(), margin, width() - margin};
+    return {m_shown.from, m_shown.to(), margin, width() - margin,
+            m_state.isDebugging() ? m_index.extent().startUnixMs : 0};
 }
 
 TimeBand::Period TimeBand::fittingPeriod() const {

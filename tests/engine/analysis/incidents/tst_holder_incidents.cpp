@@ -1,6 +1,7 @@
 // Stages what can happen to the holder of a lock, a leadership or a registration, and compares the incidents with that.
 #include <QTest>
 
+#include "engine/analysis/incidents/holder_monitor.h"
 #include "tests/engine/analysis/incidents/diagnosed_ensemble.h"
 
 namespace tst_holder_incidents {
@@ -118,6 +119,48 @@ private slots:
             ensemble.pass(15s);
             QVERIFY2(ensemble.incidents().size() == 2, test::describe(ensemble.incidents()).c_str());
         }
+    }
+
+    void onlyWholeWordNamesElection() {
+        const auto roleAt = [](const char* path) {
+            return roleOf({.znode = path + std::string("/x__lock__0000000000"),
+                           .path = path,
+                           .kind = Claim::Kind::Queued,
+                           .isContended = true});
+        };
+        for (const char* path : {"/leader", "/hbase/MASTER", "/overseer_elect/x", "/ActiveStandbyElectorLock"})
+            QVERIFY2(roleAt(path) == Holding::Role::Leadership, path);
+        for (const char* path : {"/leaderboard", "/masterdata", "/electricity", "/selection"})
+            QVERIFY2(roleAt(path) == Holding::Role::Lock, path);
+    }
+
+    void eachTermOfLeadershipEndsInItsOwnHandover() {
+        Queue ensemble(Protocol::Zab, "_c_1-latch-");
+        for (int term = 0; term < 4; ++term) {
+            const std::string leader = term % 2 == 0 ? "client first: " : "client second: ";
+            ensemble.executeEach({leader + "delete /app/x/_c_1-latch-000000000" + std::to_string(term),
+                                  leader + "create -e -s /app/x/_c_1-latch-"},
+                                 5500ms);
+        }
+
+        std::size_t count = 0;
+        for (const Incident& incident : ensemble.incidents())
+            count += incident.disruptions().size();
+        QCOMPARE(count, 4UZ);
+    }
+
+    void overlapEndsWhenHolderClosesItsSession() {
+        Queue ensemble(Protocol::Zab, "x__lock__");
+        ensemble.executeEach({"client second: delete " + ensemble.held, "client first: close"}, 50s);
+        const std::vector<Incident> incidents = ensemble.incidents();
+        QCOMPARE((mainDisruptionOf(incidents.at(0))->overlap().value().length().ms() + 500) / 1000, 50);
+    }
+
+    void readerDoesNotSucceedReader() {
+        Queue ensemble(Protocol::Zab, "x__rlock__");
+        ensemble.executeEach({"expire client first", "client second: create -e -s /app/x/y__rlock__"}, 3s);
+        const std::vector<Incident> incidents = ensemble.incidents();
+        QVERIFY(mainDisruptionOf(incidents.at(0))->mainHolding().takenOverAt.isNever());
     }
 
     void registrationCountsOnlyIfSomeoneWatchedIt() {

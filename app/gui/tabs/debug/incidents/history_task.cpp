@@ -9,6 +9,10 @@ namespace {
 constexpr int MinFollowPauseMs = 1000;
 /// The pause between two steps, as a multiple of the duration of the last step.
 constexpr int FollowPauseFactor = 4;
+/// Each step decodes the newest checkpoint, which is large with many watches. Up to this pause, steps take 1% of a
+/// core.
+constexpr int MaxThriftyPauseMs = 5000;
+constexpr int ThriftyPauseFactor = 100;
 
 Result<Presenter> runOnCopy(const HistoryTask::Work& work, const Result<backend::HistoryCopy>& copy,
                             const QPromise<Presenter>& promise) {
@@ -113,7 +117,9 @@ void HistoryFollower::startStep() {
 void HistoryFollower::finishStep(const Step& step, int runNumber) {
     m_runNumber = runNumber;
     m_readUntil = step.readUntil;
-    m_pauseMs = std::max(MinFollowPauseMs, FollowPauseFactor * static_cast<int>(m_stepDuration.elapsed()));
+    const auto stepMs = static_cast<int>(m_stepDuration.elapsed());
+    m_pauseMs = std::max(std::clamp(ThriftyPauseFactor * stepMs, MinFollowPauseMs, MaxThriftyPauseMs),
+                         FollowPauseFactor * stepMs);
     if (step.hasMore) m_seenEnd.reset();
     if (step.isFinal) stop();
 

@@ -175,6 +175,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
+            if (m_usesHex && m_notation == model::TxnNotation::Zxid) return toQString(toHex(m_tables.zxid(row.txn)));
             return model::txnIdText(m_tables.zxid(row.txn), m_notation);
         case Time:
             return model::timestampText(m_tables.txn(row.txn)->timeMs, false);

@@ -61,6 +61,7 @@ public:
     bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
+    void setUsesHex(bool on) { m_usesHex = on; }
     QString txnPhraseAt(int row) const { return model::txnIdPhrase(m_tables.zxid(txnAt(row)), m_notation); }
     const ZnodeChange& changeAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).change; }
     /// Returns the row of the transaction with this zxid, or -1.
@@ -86,6 +87,7 @@ private:
 
     const trace::Tables& m_tables;
     const model::TxnNotation m_notation;
+    bool m_usesHex = false;
     std::function<QString(SessionId)> m_names;
     std::string m_path;
     trace::TxnRef m_head;  ///< The newest transaction that the rows will cover once the scan completes.

@@ -5,6 +5,7 @@
 #include <QPushButton>
 #include <QTreeView>
 
+#include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/widgets/builders.h"
 #include "app/model/text/protocol_presenter.h"
 
@@ -20,6 +21,12 @@ public:
     using QTreeView::QTreeView;
     QSize sizeHint() const override { return minimumSizeHint(); }
 };
+
+}  // namespace
+
+namespace {
+
+constexpr int ZxidWidth = 56;
 
 }  // namespace
 
@@ -43,7 +50,7 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     m_view->setModel(m_model);
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
-    m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
+    m_view->header()->resizeSection(HistoryModel::ZxidColumn, ZxidWidth);
     // Put the value and the time last, because a narrow panel shows only the first columns.
     for (const int column : {HistoryModel::Value, HistoryModel::Time})
         m_view->header()->moveSection(m_view->header()->visualIndex(column), m_view->header()->count() - 1);
@@ -56,6 +63,11 @@ HistoryView::HistoryView(const model::TraceIndex& index, const model::ClientInfo
     ui::vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
 
     connect(&index, &model::TraceIndex::restarted, this, [this] { m_model->setPathAndHead({}, {}); });
+    connect(&state, &model::ViewState::debuggingChanged, this, [this] {
+        m_model->setUsesHex(m_state.isDebugging());
+        const int hexWidth = fontMetrics().horizontalAdvance(u"0x1000000000"_s) + ui::scaled(12);
+        m_view->header()->resizeSection(HistoryModel::ZxidColumn, m_state.isDebugging() ? hexWidth : ZxidWidth);
+    });
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
     connect(m_model, &HistoryModel::scanProgressed, this, &HistoryView::updateControls);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);

@@ -12,7 +12,6 @@
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/theme.h"
 #include "app/model/clients/common_parent.h"
-#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/znode_text.h"
 #include "app/model/text/protocol_presenter.h"
 #include "engine/base/containers.h"
@@ -219,13 +218,6 @@ std::set<SessionId> WatchModel::watchersOf(std::string_view path) const {
     }
 }
 
-QString WatchModel::clientText(SessionId session) const {
-    const bool hasLabel = !m_clients.sessions.ownerOf(session).label.empty();
-    return (hasLabel ? model::clientNameOrSessionId(session, m_clients.requests)
-                     : model::clientListName(session, m_clients.requests))
-        .left(MaxShownLength);
-}
-
 QString WatchModel::statusText(const WatchRow& row) const {
     if (row.state == WatchRow::State::Disconnected) return tr("disconnected");
     if (row.state == WatchRow::State::NotRestored) return tr("not restored");
@@ -278,13 +270,13 @@ QVariant WatchModel::data(const QModelIndex& index, int role) const {
         case Qt::DisplayRole:
             if (column == Path)
                 return toQString(model::withoutParent(pathOf(*row), m_commonParent.value_or(""))).left(MaxShownLength);
-            if (column == Client) return clientText(row->session);
+            if (column == Client) return model::clientListName(row->session, m_clients.requests).left(MaxShownLength);
             return statusText(*row);
         case Qt::ToolTipRole:
         case Qt::AccessibleDescriptionRole:
             return describe(*row);
         case Qt::TextAlignmentRole:
-            return int(Qt::AlignVCenter | (column == Status ? Qt::AlignRight : Qt::AlignLeft));
+            return int(Qt::AlignVCenter | (column == Status && !m_commonParent ? Qt::AlignRight : Qt::AlignLeft));
         case Qt::FontRole: {
             const QFont font = ui::uiFont(ui::FontSize::Small, isHighlighted);
             return column == Path ? ui::monospaceFont(font) : font;

@@ -86,7 +86,6 @@ private:
     void forgetOldestEnded();
 
     bool isRecent(std::uint64_t seq) const;
-    QString clientText(SessionId session) const;
     QString statusText(const WatchRow& row) const;
     QString describe(const WatchRow& row) const;
 

@@ -244,6 +244,9 @@ void ZnodePanel::connectTree() {
     });
     connect(&m_state, &model::ViewState::selectionChanged, this,
             [this] { m_tree->selectIfVisible(m_state.selectedZnode().toStdString()); });
+    // The Debug tab has a table of watches.
+    connect(&m_state, &model::ViewState::debuggingChanged, this,
+            [this] { m_watches->setHidden(m_state.isDebugging()); });
     connect(m_watches, &WatchView::znodeClicked, this, &ZnodePanel::revealZnode);
     connect(m_replicas, &ReplicaBar::selectionChanged, this, &ZnodePanel::refreshNow);
     connect(m_replicas, &ReplicaBar::differenceRequested, m_tree, &TreePage::goToDifference);
