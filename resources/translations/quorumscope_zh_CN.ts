@@ -6872,10 +6872,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>%1 删除了自己的 znode 并关闭了会话，进程被停止时通常如此。</translation>
     </message>
     <message>
-        <source>%1 has not learned of that, so both may be acting as the holder.</source>
-        <translation>%1 尚不知情，因此两者可能都在以持有者身份行事。</translation>
-    </message>
-    <message>
         <source>Both may have acted as the holder for up to %1.</source>
         <translation>两者可能同时以持有者身份行事，最长 %1。</translation>
     </message>
@@ -6906,10 +6902,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
     <message>
         <source>%1 had exited by %2, when its program was started again.</source>
         <translation>%1 的程序于 %2 再次启动，此时它已退出。</translation>
-    </message>
-    <message>
-        <source>Both %1 and %2 may have acted as the holder for up to %3.</source>
-        <translation>%1 和 %2 可能同时以持有者身份行事，最长 %3。</translation>
     </message>
     <message>
         <source>At %1, %2 gave up %3 by deleting its znode.</source>
@@ -6960,16 +6952,28 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>%1 在 %2 关闭了会话。</translation>
     </message>
     <message>
-        <source>%1 also lost at least %2 other znodes, including %3.</source>
-        <translation>%1 还失去了至少 %2 个其他 znode，包括 %3。</translation>
+        <source>Nothing shows that %1 has learned of the loss, so both may have acted as the holder.</source>
+        <translation>没有迹象表明 %1 已得知此事，因此两者可能都在以持有者身份行事。</translation>
     </message>
     <message>
-        <source>%1 also lost %2.</source>
-        <translation>%1 还失去了 %2。</translation>
+        <source>Both may have acted as the holder for %1, and then until %2 reacted.</source>
+        <translation>两者可能同时以持有者身份行事 %1，并持续到 %2 作出反应为止。</translation>
     </message>
     <message>
-        <source>Only a holder that watches its own znode notices its deletion.</source>
-        <translation>只有监听自己 znode 的持有者才会察觉它被删除。</translation>
+        <source>Most lock recipes do not notice the deletion of their znode.</source>
+        <translation>大多数锁的实现不会察觉自己的 znode 被删除。</translation>
+    </message>
+    <message>
+        <source>%1 tried to acquire it again at %2.</source>
+        <translation>%1 在 %2 再次尝试获取它。</translation>
+    </message>
+    <message>
+        <source>At least %2 other znodes of %1 were deleted, including %3.</source>
+        <translation>%1 至少还有 %2 个 znode 被删除，包括 %3。</translation>
+    </message>
+    <message>
+        <source>Other znodes of %1 were deleted: %2.</source>
+        <translation>%1 的其他 znode 也被删除：%2。</translation>
     </message>
 </context>
 <context>

@@ -83,7 +83,10 @@ QString DisruptionText::overlapInBrief() const {
     const std::optional<Period> both = m_disruption.overlap();
     if (!both || hasProbablyExited()) return {};
     if (both->end.isNever())
-        return tr("%1 has not learned of that, so both may be acting as the holder.").arg(m_client);
+        return tr("Nothing shows that %1 has learned of the loss, so both may have acted as the holder.").arg(m_client);
+    if (both->end == m_disruption.awareAt)
+        return tr("Both may have acted as the holder for %1, and then until %2 reacted.")
+            .arg(durationText(both->length()), m_client);
     return tr("Both may have acted as the holder for up to %1.").arg(durationText(both->length()));
 }
 
@@ -105,7 +108,7 @@ QString DisruptionText::overlap() const {
 
     const QString advice =
         m_main.end == Claim::End::Deleted
-            ? tr("Only a holder that watches its own znode notices its deletion.")
+            ? tr("Most lock recipes do not notice the deletion of their znode.")
             : tr("That time is shorter if %1 stops working as soon as it loses its connection.").arg(m_client);
     if (both->end.isNever())
         return paragraphOf({tr("Nothing shows that %1 has learned of the loss, so both %1 and %2 may have acted as the "
@@ -113,13 +116,11 @@ QString DisruptionText::overlap() const {
                                 .arg(m_client, successor, start),
                             advice});
 
-    QString end = tr("%1 could not know of the loss until %2.");
+    QString end = m_main.end == Claim::End::Deleted ? tr("%1 tried to acquire it again at %2.")
+                                                    : tr("%1 could not know of the loss until %2.");
     if (both->end == m_disruption.restartedAt) end = tr("%1 had exited by %2, when its program was started again.");
     if (both->end == m_disruption.closedAt) end = tr("%1 closed its session at %2.");
-    return paragraphOf({end.arg(m_client, exactTime(both->end)),
-                        tr("Both %1 and %2 may have acted as the holder for up to %3.")
-                            .arg(m_client, successor, durationText(both->length())),
-                        advice});
+    return paragraphOf({end.arg(m_client, exactTime(both->end)), overlapInBrief(), advice});
 }
 
 QString DisruptionText::loss(const Holding& holding) const {
@@ -157,8 +158,9 @@ QString DisruptionText::story() const {
     QStringList otherLosses;
     for (std::size_t count = 0; const Holding& holding : m_disruption.holdings) {
         if (holding.lostAt.isNever()) continue;
-        if (&holding != &m_main && (holding.role == Holding::Role::Registration || count == MaxDescribedHoldings)) {
-            otherLosses << HistoryText::path(holding.path);
+        if (&holding != &m_main && (holding.path == m_main.path || holding.role == Holding::Role::Registration ||
+                                    count == MaxDescribedHoldings)) {
+            otherLosses << HistoryText::path(holding.znode);
             continue;
         }
 
@@ -174,12 +176,13 @@ QString DisruptionText::story() const {
         if (&holding == &m_main) out << overlap();
     }
 
+    otherLosses.removeDuplicates();
     const QString listed = QLocale().createSeparatedList(otherLosses.mid(0, MaxDescribedHoldings));
     if (otherLosses.size() > qsizetype{MaxDescribedHoldings}) {
-        out << tr("%1 also lost at least %2 other znodes, including %3.")
+        out << tr("At least %2 other znodes of %1 were deleted, including %3.")
                    .arg(m_client, QString::number(otherLosses.size()), listed);
     } else if (!otherLosses.isEmpty()) {
-        out << tr("%1 also lost %2.").arg(m_client, listed);
+        out << tr("Other znodes of %1 were deleted: %2.").arg(m_client, listed);
     }
     if (m_main.end == Claim::End::Released && m_disruption.hasShutDownAfter(m_main))
         out << tr("%1 closed its session at %2.").arg(m_client, exactTime(m_disruption.closedAt));

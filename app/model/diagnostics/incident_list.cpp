@@ -57,6 +57,7 @@ ListedIncident::ListedIncident(Incident listed, const RunContext& run) : inciden
             if (isOutage(effect)) start = std::min(start, effect.symptom.start);
     }
     time = HistoryText::time(start, run.clock);
+    startUnixMs = run.clock.toUnixMs(start);
     weight = text.longestEffect();
 }
 
@@ -72,9 +73,8 @@ std::vector<IncidentList::Row> IncidentList::rows(Incidents incidents) {
         if (kind.empty() || similar.size() < MinFoldedIncidents) {
             out.push_back({.incident = each, .summary = each->summary});
         } else if (each == similar.front()) {
-            const auto [first, last] = std::minmax({each, similar.back()}, [](const auto* a, const auto* b) {
-                return a->incident.start < b->incident.start;
-            });
+            const auto [first, last] = std::minmax(
+                {each, similar.back()}, [](const auto* a, const auto* b) { return a->startUnixMs < b->startUnixMs; });
             const QString more = tr("There were %1 such incidents, from %2 to %3.")
                                      .arg(QString::number(similar.size()), first->time, last->time);
             out.push_back({.incident = each, .summary = joinSentences({each->summary, more})});

@@ -16,8 +16,9 @@ struct ListedIncident {
     QString title;
     QString summary;
     QString time;
-    QString duration;    ///< That of the main effect and its repetitions, such as "5.79 s" or "ongoing".
-    VirtualTime weight;  ///< For how long the worst of those effects lasted.
+    std::int64_t startUnixMs = 0;  ///< Orders the incidents of several runs.
+    QString duration;              ///< That of the main effect and its repetitions, such as "5.79 s" or "ongoing".
+    VirtualTime weight;            ///< For how long the worst of those effects lasted.
 };
 
 class IncidentList {

@@ -61,7 +61,7 @@ LockState lockAt(const std::string& path, const tree::Tree& tree, const TraceInd
 
 LockEntry lockEntryOf(const analysis::Claim& claim, const TraceIndex& index, const ClientInfo& clients) {
     LockEntry out;
-    out.znodeName = tree::baseName(claim.znode);
+    if (!claim.znode.empty()) out.znodeName = tree::baseName(claim.znode);
     out.session = claim.session;
     out.token = claim.token;
     out.clientLabel = clientNameOrSessionId(claim.session, clients.requests);

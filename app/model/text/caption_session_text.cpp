@@ -114,7 +114,8 @@ private:
         QStringList out;
         for (std::size_t i = 0; i < paths.size() && i < MaxPaths; ++i)
             out << TxnText::elidedPath(paths[i]);
-        if (paths.size() > MaxPaths) out << QStringLiteral("...");
+        out.removeDuplicates();  // Different paths can be shortened alike.
+        if (std::cmp_greater(paths.size(), out.size())) out << QStringLiteral("...");
         return out.join(tr(", "));
     }
 

@@ -129,7 +129,8 @@ void HolderMonitor::apply(const trace::Record& record, TableView tables) {
         onResumed(opened->session, record.at);
 
     for (const Claim& claim : m_locks.justEnded())
-        if (isHeld(claim)) onLost(claim, record.at);
+        // A cluster that starts from its disks commits old transactions again, whose sessions this run does not know.
+        if (isHeld(claim) && m_clients.find(claim.session)) onLost(claim, record.at);
     for (const Claim* claim : m_locks.justAcquired())
         onAcquired(*claim, record.at);
     for (const TracedSession* ended : m_clients.justEnded()) {
@@ -273,8 +274,7 @@ void HolderMonitor::forEachVacancy(const std::string& path, VirtualTime now, aut
 
             // The watches on the parent of a registration matter only until one has fired.
             const bool isSettled = holding.path != path && holding.role == Role::Registration && holding.wasWatched;
-            isVacant =
-                isVacant || (!isSettled && (holding.takenOverAt.isNever() || holding.end == Claim::End::Deleted));
+            isVacant = isVacant || (!isSettled && holding.takenOverAt.isNever());
         }
         each = isVacant ? std::next(each) : m_vacancies.erase(each);
     }
@@ -289,31 +289,18 @@ void HolderMonitor::onAcquired(const Claim& claim, VirtualTime now) {
         touch(episode, now);
     });
 
-    Episode* own = findValue(m_episodes, claim.session);
-    if (!own) return;
-
-    // A client that acquires a lock again knows that it had lost it.
-    const Holding& lost = own->detail().mainHolding();
-    if (lost.end == Claim::End::Deleted && lost.path == claim.path && own->detail().awareAt.isNever()) {
-        own->detail().awareAt = now;
-        m_touched.insert(claim.session);
-    }
-
     // A client that takes turns with others starts afresh each time.
-    const bool isRoutine = !own->isNotable && !m_touched.contains(claim.session);
+    const Episode* own = findValue(m_episodes, claim.session);
+    const bool isRoutine = own && !own->isNotable && !m_touched.contains(claim.session);
     if (isRoutine && roleOf(claim) == Role::Leadership) m_episodes.erase(claim.session);
 }
 
 void HolderMonitor::onWatchFired(SessionId watcher, const std::string& path, VirtualTime now) {
     forEachVacancy(path, now, [&](Episode& episode, Holding& holding) {
-        Disruption& disruption = episode.detail();
-        if (watcher == disruption.session) {
-            if (holding.end != Claim::End::Deleted || holding.znode != path || !disruption.awareAt.isNever()) return;
-            disruption.awareAt = now;
-        } else {
-            if (holding.wasWatched || m_clients.ownerOf(watcher).handle() == disruption.client.handle()) return;
-            holding.wasWatched = true;
-        }
+        const Disruption& disruption = episode.detail();
+        if (holding.wasWatched || m_clients.ownerOf(watcher).handle() == disruption.client.handle()) return;
+
+        holding.wasWatched = true;
         m_touched.insert(disruption.session);
     });
 }
@@ -332,6 +319,15 @@ void HolderMonitor::reportChanges() {
     }
 }
 
+/// A watch event shows nothing, because a client can watch a lock for other purposes.
+VirtualTime HolderMonitor::retryTime(SessionId session, const Holding& lost) const {
+    const VirtualTime refusedAt = valueOr(m_locks.rivalsFor(lost.path), session, VirtualTime::never());
+    VirtualTime out = refusedAt >= lost.lostAt ? refusedAt : VirtualTime::never();
+    for (const Claim* claim : m_locks.claimsOf(session))
+        if (claim->path == lost.path && claim->createdAt >= lost.lostAt) out = std::min(out, claim->createdAt);
+    return out;
+}
+
 void HolderMonitor::check(VirtualTime now) {
     m_disconnects.flush(now);
 
@@ -339,6 +335,11 @@ void HolderMonitor::check(VirtualTime now) {
         Episode& episode = each->second;
         Disruption& disruption = episode.detail();
         const TracedSession& session = m_clients.session(each->first);
+        if (episode.isNotable && disruption.mainHolding().end == Claim::End::Deleted && disruption.awareAt.isNever()) {
+            disruption.awareAt = retryTime(each->first, disruption.mainHolding());
+            if (!disruption.awareAt.isNever()) m_sink.report(episode.symptom);
+        }
+
         const bool mayBeUnaware =
             session.end == SessionEnd::Expired || (session.end == SessionEnd::None && disruption.overlap());
         const bool isUnaware =

@@ -39,6 +39,8 @@ private:
     void onWatchFired(SessionId watcher, const std::string& path, VirtualTime now);
     /// Calls `change` for each recent loss of `path` that has no successor.
     void forEachVacancy(const std::string& path, VirtualTime now, auto change);
+    /// Returns when the session has tried to get back what it had lost, or never().
+    VirtualTime retryTime(SessionId session, const Holding& lost) const;
     void touch(Episode& episode, VirtualTime now);
     void reportChanges();
 

@@ -7,6 +7,7 @@
 #include "engine/analysis/incidents/rolling_restarts.h"
 #include "engine/base/enum_names.h"
 #include "engine/base/format.h"
+#include "engine/trace/command/command.h"
 #include "engine/trace/stream/encoding.h"
 
 namespace qs::analysis {
@@ -140,6 +141,22 @@ void chooseMainEffect(Incident& incident, VirtualTime now) {
     std::rotate(incident.effects.begin(), main, std::next(main));
 }
 
+/// Whether the command names a client, and no effect is that of a client with this name or without one.
+bool hitsOtherClient(const FaultCommand& fault, const Incident& incident) {
+    const auto parsed = command::parse(fault.command);
+    const std::string* name = parsed ? command::clientFieldOf(*parsed) : nullptr;
+    if (!name || name->empty()) return false;
+
+    return std::ranges::none_of(incident.effects, [name](const Effect& each) {
+        const auto* expiry = each.symptom.as<Expiry>();
+        const auto* disruption = each.symptom.as<Disruption>();
+        if (!expiry && !disruption) return false;
+
+        const ClientProcess& client = expiry ? expiry->client : disruption->client;
+        return client.name.empty() || client.name == *name;
+    });
+}
+
 void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& injected, VirtualTime tick,
                        VirtualTime reactionTime) {
     Period period{incident.start, incident.end};
@@ -155,7 +172,8 @@ void addInjectedFaults(Incident& incident, const std::vector<const Symptom*>& in
     const bool blamesOnlyClient = isOfClient(incident.mainEffect()) && causes.size() == 1 && !causes.front().node;
     for (const Symptom* fault : injected) {
         const bool targetsClient = fault->as<FaultCommand>()->targetsClient;
-        if (targetsClient ? !concernsClient : blamesOnlyClient) continue;
+        if (targetsClient ? !concernsClient || hitsOtherClient(*fault->as<FaultCommand>(), incident) : blamesOnlyClient)
+            continue;
 
         // A command has one symptom for each node or link.
         const auto isSame = [fault](const Symptom& each) {

@@ -187,7 +187,7 @@ struct Disruption {
     Text closeReason = {};  ///< Empty if the server died, or had not noticed anything when the client resumed.
     VirtualTime resumedAt = VirtualTime::never();
     VirtualTime closedAt = VirtualTime::never();  ///< When the client closed the session.
-    /// When the client could know of a loss that it had not caused itself.
+    /// When the client could know of its expiry, or showed that it knew of the deletion of its znode.
     VirtualTime awareAt = VirtualTime::never();
     /// When the same program was started again. That shows that the process had exited.
     VirtualTime restartedAt = VirtualTime::never();

@@ -8,7 +8,7 @@ namespace qs::analysis {
 
 /// Raise this number when the types in symptom.h change, or when the monitors find something else in the same records.
 /// A type that is appended to Symptom::Detail needs no new number if no earlier recording can have that symptom.
-inline constexpr std::uint8_t SymptomFormat = 7;
+inline constexpr std::uint8_t SymptomFormat = 8;
 
 /// Returns an empty string if there are no observations. Results can be concatenated.
 std::string encodeObservations(const Observations& observations);

@@ -82,22 +82,26 @@ QString elideAmong(const QString& text, const QStringList& others, const QFont& 
     return out;
 }
 
+QStringList visibleTextsInColumn(const QAbstractItemView& view, const QModelIndex& cell, int role) {
+    QStringList out;
+    const int x = std::clamp(view.visualRect(cell).center().x(), 0, std::max(view.viewport()->width() - 1, 0));
+    for (QModelIndex each = view.indexAt({x, 0}); each.isValid();) {
+        out << each.data(role).toString();
+
+        const int nextY = view.visualRect(each).bottom() + 2;
+        const QModelIndex next = nextY < view.viewport()->height() ? view.indexAt({x, nextY}) : QModelIndex();
+        each = next == each ? QModelIndex() : next;
+    }
+    return out;
+}
+
 QString elideInColumn(const QString& text, const QStyleOptionViewItem& cell, const QFont& font, qreal width,
                       Qt::TextElideMode mode, int role) {
     const auto* view = qobject_cast<const QAbstractItemView*>(cell.widget);
     const bool fits = QFontMetricsF(font).horizontalAdvance(text) <= width;
     if (fits || !view || !cell.index.isValid()) return elideCell(text, font, width, mode);
 
-    QStringList others;
-    const int x = std::clamp(view->visualRect(cell.index).center().x(), 0, std::max(view->viewport()->width() - 1, 0));
-    for (QModelIndex each = view->indexAt({x, 0}); each.isValid();) {
-        others << each.data(role).toString();
-
-        const int nextY = view->visualRect(each).bottom() + 2;
-        const QModelIndex next = nextY < view->viewport()->height() ? view->indexAt({x, nextY}) : QModelIndex();
-        each = next == each ? QModelIndex() : next;
-    }
-    return elideAmong(text, others, font, width, mode);
+    return elideAmong(text, visibleTextsInColumn(*view, cell.index, role), font, width, mode);
 }
 
 }  // namespace qs::ui

@@ -9,6 +9,7 @@
 #include <QTextLayout>
 #include <algorithm>
 
+#include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/ui/style/event_watcher.h"
 #include "app/gui/ui/style/flat_style.h"
 #include "app/gui/ui/style/fonts.h"
@@ -51,7 +52,7 @@ protected:
         if (!m_view.isColumnHidden(Column::Node)) return;
 
         option->displayAlignment = Qt::AlignLeft | Qt::AlignVCenter;
-        if (index.column() != Column::Time) return wrapToTwoLines(*option);
+        if (index.column() != Column::Time) return wrapToTwoLines(*option, index);
 
         const QString node = index.siblingAtColumn(Column::Node).data().toString();
         if (!node.isEmpty()) option->text += QChar::LineSeparator + EventList::tr("node %1").arg(node);
@@ -61,7 +62,7 @@ protected:
 
 private:
     /// Qt's own wrapping would end the second line in the middle of a word.
-    static void wrapToTwoLines(QStyleOptionViewItem& option) {
+    void wrapToTwoLines(QStyleOptionViewItem& option, const QModelIndex& index) const {
         constexpr int CellMargins = 14;
         const int width = option.rect.width() - CellMargins;
 
@@ -74,10 +75,15 @@ private:
         const bool splitsPathFromSlash = length < option.text.size() && option.text.first(length).endsWith(u" /");
         if (splitsPathFromSlash) --length;
 
+        const QString line = option.text.first(length);
         const QString rest = option.text.sliced(length);
-        option.text = ui::elideCell(option.text.first(length).trimmed(), option.font, width, Qt::ElideRight);
-        if (!rest.isEmpty())
-            option.text += QChar::LineSeparator + ui::elideCell(rest, option.font, width, Qt::ElideRight);
+        option.text = ui::elideCell(line.trimmed(), option.font, width, Qt::ElideRight);
+        if (rest.isEmpty()) return;
+
+        QStringList others;
+        for (const QString& each : ui::visibleTextsInColumn(m_view, index))
+            if (each.startsWith(line)) others << each.sliced(length);
+        option.text += QChar::LineSeparator + ui::elideAmong(rest, others, option.font, width, Qt::ElideRight);
     }
 
     const QTableView& m_view;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/painting.h"
@@ -113,6 +114,9 @@ void SequencePainter::paint(const QRect& area) {
         paintPhase(begin, end);
     }
 
+    for (std::size_t row = m_geometry.firstRow; row < last; ++row)
+        m_visiblePaths << m_text.contentOf(rows[row]).path;
+
     for (std::size_t row = m_geometry.firstRow; row < last; ++row) {
         const QRectF rect = m_geometry.rowRect(row);
         if (!rect.intersects(area)) continue;
@@ -181,7 +185,11 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
     ui::drawText(m_p, m_font, m_theme.mutedText, QRectF(0, rect.top(), m_geometry.left - ui::scaled(8), rect.height()),
                  OneLineText | Qt::AlignRight, QString::number(static_cast<double>(record.at.ms()) / 1e3, 'f', 3));
 
-    const SequenceRowContent content = m_text.contentOf(row);
+    constexpr int MaxPathWidth = 220;
+    SequenceRowContent content = m_text.contentOf(row);
+    if (!content.path.isEmpty())
+        content.detail.replace(content.path, ui::elideAmong(content.path, m_visiblePaths, m_font,
+                                                            ui::scaled(MaxPathWidth), Qt::ElideMiddle));
     if (!content.name.isEmpty()) return paintArrow(content, rect);
 
     QRectF box(m_geometry.left + 0.5, rect.top() + 2.5, m_geometry.right - m_geometry.left - 4, rect.height() - 5);

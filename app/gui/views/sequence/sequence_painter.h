@@ -65,6 +65,7 @@ private:
     const std::size_t m_reachedRowCount;  ///< The number of rows up to the cursor, or SIZE_MAX in an excerpt.
     const QFont m_font;
     const QFont m_boldFont;
+    QStringList m_visiblePaths;
 };
 
 }  // namespace qs::views

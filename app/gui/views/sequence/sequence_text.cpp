@@ -98,7 +98,10 @@ QString SequenceText::messageDetail(const trace::MessageSent& message) const {
 }
 
 SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {
-    const auto pathOf = [this](trace::TextRef path) { return model::TxnText::elidedPath(m_index.tables().text(path)); };
+    constexpr qsizetype MaxPathLength = 500;
+    const auto pathOf = [this](trace::TextRef path) {
+        return abbreviated(toQString(m_index.tables().text(path)), MaxPathLength);
+    };
     const auto nameOf = [this](SessionId session) { return model::shortSessionName(session, m_clients.requests); };
 
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
@@ -106,12 +109,16 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
         return {{},
                 record.node,
                 toQString(trace::opcodeName(call->opcode)),
-                tr("%1 from %2").arg(path, nameOf(call->session)).trimmed()};
+                tr("%1 from %2").arg(path, nameOf(call->session)).trimmed(),
+                path};
     }
 
     if (const auto* fired = trace::as<trace::WatchFired>(record))
-        return {
-            record.node, {}, toQString(fired->type), tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+        return {record.node,
+                {},
+                toQString(fired->type),
+                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session)),
+                pathOf(fired->path)};
 
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "app/common/strings/to_qstring.h"
+#include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/ui/style/fonts.h"
 #include "app/gui/ui/style/icons.h"
 #include "app/gui/ui/style/paint_cache.h"
@@ -170,6 +171,21 @@ void GridPainter::paintColumns(QPainter& p) const {
         if (!showsEndNote(m_frame.rows[row])) paintProgressMarks(p, row);
 }
 
+QString GridPainter::distinctContent(const QString& content, int width) const {
+    QString out = shortenedContent(content, m_font, width);
+    if (!content.startsWith(u'/') || !out.contains(u'…')) return out;
+
+    const QString path = content.section(u'=', 0, 0);
+    QStringList lookalikes;
+    for (const LogFrame::Row& row : m_frame.rows) {
+        for (const LogFrame::Cell& cell : row.cells) {
+            const QString other = cell.content.section(u'=', 0, 0);
+            if (other != path && ui::canStandFor(out, other)) lookalikes << other;
+        }
+    }
+    return lookalikes.isEmpty() ? out : ui::elideAmong(path, lookalikes, m_font, width, Qt::ElideMiddle);
+}
+
 /// The cells of a column usually have the same text, which is then laid out only once.
 void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
     const std::size_t offset = column - m_grid.visibleColumns().first;
@@ -191,7 +207,7 @@ void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
         contentX = headingEnd + (hasTerm ? CellPadding : 0);
 
         const int contentWidth = CellPadding + width - contentX - (hasTerm ? ui::scaled(ProgressMarkSize) : 0);
-        content = plainStaticText(shortenedContent(cell.content, m_font, contentWidth), m_font);
+        content = plainStaticText(distinctContent(cell.content, contentWidth), m_font);
         laidOut = &cell;
     };
 

@@ -44,6 +44,8 @@ public:
 private:
     /// Returns the rectangle of a cell without its margins.
     QRectF boxOf(GridCell cell) const;
+    /// Like shortenedContent(), but tells a path from the others that are visible.
+    QString distinctContent(const QString& content, int width) const;
     void paintColumn(QPainter& p, std::size_t column) const;
     /// Paints the matchIndex and the nextIndex of a Raft follower.
     void paintProgressMarks(QPainter& p, std::size_t row) const;

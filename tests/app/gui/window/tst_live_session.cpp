@@ -1,6 +1,7 @@
 // Tests LiveSession, which shows a running ensemble in the main window.
 #include <QAbstractButton>
 #include <QLineEdit>
+#include <QTabWidget>
 #include <QTest>
 
 #include "app/backend/simulator/scenario_file.h"
@@ -125,6 +126,7 @@ private slots:
         app.setPresenting(true);
         test::openDebugPage(app.window(), "showPrograms");
         app.setPresenting(false);
+        app.child<QTabWidget>("programTables").setCurrentIndex(1);
         const auto& page = app.child("programsPage");
         const QWidget* znodes = app.panels().panel(u"znodes"_s);
         QVERIFY(page.isAncestorOf(znodes));

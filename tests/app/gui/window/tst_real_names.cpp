@@ -147,17 +147,18 @@ void findAlikeCells(const QAbstractItemView& view, const QList<test::PaintedText
     }
 }
 
-/// In a diagram, a shortened text that is drawn twice must not fit two names.
-void findAlikeLabels(const QList<test::PaintedText>& texts, const QStringList& names, QStringList& found) {
+/// In a diagram, a shortened text that is drawn more often than each thing is must not fit two names.
+void findAlikeLabels(const QList<test::PaintedText>& texts, int copies, const QStringList& names, QStringList& found) {
     for (const test::PaintedText& each : texts) {
-        if (!each.text.contains(u'…') || std::ranges::count(texts, each.text, &test::PaintedText::text) < 2) continue;
+        if (!each.text.contains(u'…') || std::ranges::count(texts, each.text, &test::PaintedText::text) <= copies)
+            continue;
 
         QSet<QString> meanings;
         for (const QString& word : each.text.split(u' ').filter(u"…"_s))
             for (const QString& name : names)
                 if (ui::canStandFor(word, name)) meanings << name;
         if (meanings.size() > 1)
-            found << u"\"%1\" is drawn twice, and fits %2 names"_s.arg(each.text).arg(meanings.size());
+            found << u"\"%1\" is repeated, and fits %2 names"_s.arg(each.text).arg(meanings.size());
     }
 }
 
@@ -173,7 +174,9 @@ QStringList problemsOf(BusyWindow& app) {
 
         QStringList found;
         if (&owner == view) findAlikeCells(*view, texts, found);
-        if (&owner != view) findAlikeLabels(texts, app.names, found);
+        const bool showsEachNode =
+            widget->inherits("qs::views::TopologyCanvas") || widget->parentWidget()->inherits("qs::views::LogGrid");
+        if (&owner != view) findAlikeLabels(texts, showsEachNode ? 3 : 1, app.names, found);
         for (auto each = texts.begin(); each != texts.end(); ++each)
             for (auto other = texts.begin(); other != each; ++other)
                 if ((other->ink & other->clip).intersects(each->ink & each->clip))

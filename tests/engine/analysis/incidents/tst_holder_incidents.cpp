@@ -123,10 +123,12 @@ private slots:
 
     void onlyWholeWordNamesElection() {
         const auto roleAt = [](const char* path) {
-            return roleOf({.znode = path + std::string("/x__lock__0000000000"),
-                           .path = path,
-                           .kind = Claim::Kind::Queued,
-                           .isContended = true});
+            Claim claim;
+            claim.path = path;
+            claim.znode = claim.path + "/x__lock__0000000000";
+            claim.kind = Claim::Kind::Queued;
+            claim.isContended = true;
+            return roleOf(claim);
         };
         for (const char* path : {"/leader", "/hbase/MASTER", "/overseer_elect/x", "/ActiveStandbyElectorLock"})
             QVERIFY2(roleAt(path) == Holding::Role::Leadership, path);
@@ -154,6 +156,16 @@ private slots:
         ensemble.executeEach({"client second: delete " + ensemble.held, "client first: close"}, 50s);
         const std::vector<Incident> incidents = ensemble.incidents();
         QCOMPARE((mainDisruptionOf(incidents.at(0))->overlap().value().length().ms() + 500) / 1000, 50);
+    }
+
+    void faultOfAnotherClientIsNotListed() {
+        Queue ensemble(Protocol::Zab, "x__lock__");
+        ensemble.executeEach({"cut client first", "drop client second"}, 1s);
+        ensemble.pass(20s);
+
+        const std::vector<Incident> incidents = ensemble.incidents();
+        QCOMPARE(incidents.at(0).injectedFaults.size(), 1UZ);
+        QVERIFY(incidents[0].injectedFaults[0].as<FaultCommand>()->command.starts_with("cut client first"));
     }
 
     void readerDoesNotSucceedReader() {

@@ -56,7 +56,9 @@ private slots:
         QVERIFY(!recording.problem());
         QCOMPARE(recording.header().settings.coverage.isComplete(), isComplete);
 
-        const QStringList written = linesOf(golden(records.data()));
+        // Built-in clients have gained a name in this field.
+        const QStringList written =
+            linesOf(golden(records.data())).replaceInStrings(u"external=0 address="_s, u"external=0"_s);
         const QStringList read = linesOf(dump(recording));
         QCOMPARE(read.size(), written.size());
         for (qsizetype i = 0; i < read.size(); ++i) {
@@ -81,9 +83,9 @@ private slots:
             Tables tables;
             tables.append(batch);
 
-            const auto connected = std::ranges::find_if(batch.records, as<ClientConnected>);
-            QVERIFY(connected != batch.records.end());
-            QCOMPARE(tables.text(as<ClientConnected>(*connected)->peer), "c");
+            const auto connected = std::ranges::find_last_if(batch.records, as<ClientConnected>);
+            QVERIFY(!connected.empty());
+            QCOMPARE(tables.text(as<ClientConnected>(connected.front())->peer), "c");
         }
     }
 

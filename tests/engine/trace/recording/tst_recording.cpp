@@ -214,10 +214,10 @@ private slots:
 
     void newerVersionIsRefused() {
         std::string bytes = recordingOf(traceOf(0), 100);
-        bytes[RecordingMagic.size()] = 7;  // The version follows the signature.
+        bytes[RecordingMagic.size()] = 8;  // The version follows the signature.
         QCOMPARE(openBytes(bytes).error().message(),
-                 "byte 8: the recording is from a newer release: it has format version 7, and Quorumscope " QS_VERSION
-                 " reads versions 1 to 6");
+                 "byte 8: the recording is from a newer release: it has format version 8, and Quorumscope " QS_VERSION
+                 " reads versions 1 to 7");
     }
 
     void traceStreamIsNotARecording() {

@@ -94,9 +94,10 @@ bool ProgramLanes::isPresent(const Program& program) const {
 
 ui::LaneContent ProgramLanes::of(std::vector<const Program*> programs, const Program* selected) const {
     std::map<SessionId, Claims> claims;
+    std::map<std::pair<SessionId, std::string_view>, std::size_t> counts;
     for (const Claim* claim : m_run.clients.locks.allClaims() | std::views::reverse) {
         if (!m_period.overlaps(analysis::Period{claim->createdAt, claim->deletedAt})) continue;
-        if (Claims& ofSession = claims[claim->session]; ofSession.size() < MaxClaims) ofSession.push_back(claim);
+        if (++counts[{claim->session, claim->path}] <= MaxClaims) claims[claim->session].push_back(claim);
     }
     const auto claimsOf = [&claims](const Program& program) {
         Claims out;
@@ -207,14 +208,17 @@ VirtualTime ProgramLanes::addSession(QList<Bar>& bars, const TracedSession& sess
 void ProgramLanes::addClaims(QList<Bar>& bars, const Claims& claims, int firstRow) const {
     // Each lock has a row. Registrations are shown only in a lane without locks.
     const bool hasLocks = std::ranges::any_of(claims, isLock);
-    std::set<std::string> paths;
+    std::map<std::string_view, Holding::Role> roles;
     for (const Claim* claim : claims)
-        if (isLock(claim) == hasLocks) paths.insert(hasLocks ? claim->path : claim->znode);
+        if (isLock(claim) == hasLocks) roles.emplace(hasLocks ? claim->path : claim->znode, analysis::roleOf(*claim));
+    auto paths = roles | std::views::keys | std::ranges::to<std::vector>();
+    std::ranges::stable_sort(paths, {}, [&roles](std::string_view path) { return roles.at(path); });
 
     const std::size_t rowCount = std::min(paths.size(), hasLocks ? MaxClaimRows : 1);
     for (const Claim* claim : claims) {
         const std::string& shown = hasLocks ? claim->path : claim->znode;
-        const auto position = static_cast<std::size_t>(std::distance(paths.begin(), paths.find(shown)));
+        const auto position = static_cast<std::size_t>(
+            std::find(paths.begin(), paths.begin() + static_cast<std::ptrdiff_t>(rowCount), shown) - paths.begin());
         if (position >= rowCount || isLock(claim) != hasLocks) continue;
 
         QString path = toQString(model::withoutParent(shown, m_parent));

@@ -248,13 +248,15 @@ void ProgramsPage::updateCommonParent() {
     m_watches->showAsInLogs(m_commonParent);
 }
 
-/// Selects an external program if no client is selected, or if the selected one has closed its session or was replaced.
+/// Selects an external program if no client is selected, or if the selected one has closed its session, was replaced,
+/// or has no lane anymore.
 void ProgramsPage::followPrograms(const std::vector<Program>& programs) {
     model::Run& run = m_context.run;
     const Program* selected = findProgram(programs, run.viewState.selectedClient());
     const bool hasExited =
         selected && !selected->newest().isBuiltIn && selected->openAt(run.index.now()).empty() &&
-        (selected->newest().end == analysis::SessionEnd::Closed || selected->newest().isReplacedByRestart);
+        (selected->newest().end == analysis::SessionEnd::Closed ||
+         !ProgramLanes(run, m_period, {}).isPresent(*selected) || selected->newest().isReplacedByRestart);
     if (!run.index.isLive() || !(run.viewState.selectedClient().empty() || hasExited)) return;
 
     const auto isCandidate = [](const Program& each) {

@@ -44,7 +44,8 @@ private slots:
             for (const QString& text : std::as_const(texts)) {
                 const QString elided = elideAmong(text, texts, font, width, mode);
                 QVERIFY2(canStandFor(elided, text), qPrintable(elided));
-                QVERIFY2(QFontMetricsF(font).horizontalAdvance(elided) <= width, qPrintable(elided));
+                // Qt elides in whole pixels.
+                QVERIFY2(QFontMetricsF(font).horizontalAdvance(elided) <= width + 1, qPrintable(elided));
                 drawn << elided;
             }
             QCOMPARE(drawn.size(), texts.size());
