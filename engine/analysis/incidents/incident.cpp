@@ -125,6 +125,21 @@ std::vector<std::size_t> groupsOf(const std::vector<Effect>& effects, VirtualTim
         }
     }
 
+    // A client can keep using a znode that was deleted with its session.
+    std::map<std::pair<std::string, std::string_view>, std::size_t> expiries;  // By client and znode.
+    for (std::size_t i = 0; i < effects.size(); ++i) {
+        const Symptom& symptom = effects[i].symptom;
+        if (const auto* expiry = symptom.as<Expiry>())
+            for (const std::string& znode : expiry->ephemerals)
+                expiries[{expiry->client.key(), znode}] = i;
+
+        const auto* failed = symptom.as<FailedRequests>();
+        const bool isMissing = failed && failed->error == tree::ErrorCode::NoNode;
+        const auto found = isMissing ? expiries.find({failed->client.key(), failed->path}) : expiries.end();
+        if (found != expiries.end() && symptom.start - MaxRepetitionPause <= effects[found->second].symptom.end)
+            groups[i] = groupOf(found->second);
+    }
+
     for (std::size_t i = 0; i < effects.size(); ++i)
         groups[i] = groupOf(i);
     return groups;

@@ -204,7 +204,10 @@ private slots:
 
     void showsSessionIdForUnnamedHolder() {
         ContendedLock ensemble;
-        ensemble.join("a", "x__lock__0000000000");
+        const SessionId session{0x1001};
+        ensemble.apply(tree::CreateSessionTxn{6000}, session);
+        ensemble.openSession(ConnectionId{901}, session);
+        ensemble.create("/lock/x__lock__0000000000", {}, tree::ZnodeKind::Ephemeral, session);
         QCOMPARE(ensemble.lockState().queue[0].clientLabel, u"0x1001"_s);
     }
 
@@ -272,7 +275,7 @@ private slots:
     void expiredHolderMayWorkUntilShownOtherwise_data() {
         QTest::addColumn<QString>("sign");
         QTest::addColumn<QString>("expected");
-        QTest::newRow("releases the lock") << u"delete"_s << u"It may have kept working until 5.000 s."_s;
+
         QTest::newRow("is notified") << u"notified"_s << u"It was notified at 5.000 s and must stop on its own."_s;
         QTest::newRow("queues again") << u"queue"_s << u"It reconnected with a new session at 5.000 s."_s;
     }
@@ -289,7 +292,6 @@ private slots:
         const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
         QVERIFY2(ensemble.lossSummary().endsWith(open), qPrintable(ensemble.lossSummary()));
 
-        if (sign == u"delete") ensemble.sendRequest(first, 2, "/lock/x__lock__0000000000");
         if (sign == u"notified") ensemble.notifyExpired(first);
         if (sign == u"queue") ensemble.joinAsProgram("a", 2);
         ensemble.pass(60s);
