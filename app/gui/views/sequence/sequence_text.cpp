@@ -106,19 +106,17 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
 
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
         const QString path = trace::hasOperations(call->opcode) ? QString() : pathOf(call->path);
-        return {{},
-                record.node,
-                toQString(trace::opcodeName(call->opcode)),
-                tr("%1 from %2").arg(path, nameOf(call->session)).trimmed(),
-                path};
+        return {.to = record.node,
+                .name = toQString(trace::opcodeName(call->opcode)),
+                .detail = tr("%1 from %2").arg(path, nameOf(call->session)).trimmed(),
+                .path = path};
     }
 
     if (const auto* fired = trace::as<trace::WatchFired>(record))
-        return {record.node,
-                {},
-                toQString(fired->type),
-                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session)),
-                pathOf(fired->path)};
+        return {.from = record.node,
+                .name = toQString(fired->type),
+                .detail = tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session)),
+                .path = pathOf(fired->path)};
 
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);

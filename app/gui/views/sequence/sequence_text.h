@@ -17,9 +17,9 @@ struct SequenceRowContent {
     NodeId to = {};     ///< The receiver. Null for the lifeline of the clients.
     QString name = {};  ///< The message type or operation, such as "PROPOSAL". Empty unless the row is an arrow.
     QString detail;     ///< The rest of the label, such as "1:4 /config=v2".
-    QString path = {};  ///< The path in `detail`, which a diagram may shorten.
     MessagePurpose purpose = MessagePurpose::Request;
     Delivery delivery = Delivery::Delivered;
+    QString path = {};  ///< The path in `detail`, which a diagram may shorten.
 };
 
 struct PhaseText {
