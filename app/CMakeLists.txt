@@ -62,16 +62,16 @@ qs_module(model/state USES engine/base engine/zookeeper/tree engine/trace/comman
           engine/zookeeper/codec engine/protocols/paxos model/store)
 qs_module(model/index USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis engine/analysis/incidents
           common/strings common model/store model/state)
-qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis engine/client/recipes
+qs_module(model/clients USES engine/base engine/zookeeper/tree engine/trace/* engine/analysis
           common/strings model/store model/state model/index)
 qs_module(model/recipes USES engine/base engine/zookeeper/tree engine/zookeeper/codec engine/trace/record
-          engine/analysis engine/client/recipes common/strings model/store model/state model/clients)
+          engine/analysis common/strings model/store model/state model/clients)
 qs_module(model/znodes USES engine/base engine/base/io engine/zookeeper/tree engine/trace/command engine/client/session
           common/strings common model/store model/clients LINKS nlohmann_json::nlohmann_json)
 qs_module(model/text USES engine/base engine/trace/* engine/analysis engine/analysis/incidents common/strings
           model/store model/state model/index model/clients)
 qs_module(model/diagnostics USES engine/base engine/zookeeper/codec engine/trace/command engine/trace/record
-          engine/analysis/* common/strings model/store)
+          engine/analysis engine/analysis/* common/strings model/store)
 qs_module(model/run USES engine/base engine/trace/* common/strings common common/theme model/store model/state
           model/index model/clients model/text)
 if(QS_SANITIZE)
@@ -149,8 +149,8 @@ qs_module(gui/tabs/start USES engine/base engine/base/io engine/base/platform en
 qs_module(gui/tabs/learn USES engine/base engine/trace/* engine/simulation/scenario common/strings common
           backend/simulator model/* gui/ui/* gui/views/common gui/views/topology gui/views/playback gui/views/txn_log
           gui/views/tally)
-qs_module(gui/tabs/explore/recipes USES engine/base engine/base/platform engine/trace/command common/strings model/*
-          gui/ui/*)
+qs_module(gui/tabs/explore/recipes USES engine/base engine/base/platform engine/trace/command engine/analysis
+          common/strings model/* gui/ui/*)
 qs_module(gui/tabs/explore USES common/strings model/* gui/ui/* gui/views/topology gui/views/faults gui/views/playback
           gui/views/run_pane)
 qs_module(gui/tabs/compare USES engine/base engine/analysis engine/simulation/scenario engine/simulation/compare
@@ -158,8 +158,8 @@ qs_module(gui/tabs/compare USES engine/base engine/analysis engine/simulation/sc
           gui/views/playback gui/views/faults gui/views/charts gui/views/export LINKS Qt6::Charts)
 qs_module(gui/tabs/debug/fault_test USES engine/base engine/base/io common/strings common backend/simulator
           cluster/daemon testing/test_run testing/fault_test gui/ui/* gui/views/charts)
-qs_module(gui/tabs/debug/incidents USES engine/analysis/* common/strings common backend/recording_files
-          backend/server_logs model/* gui/ui/* gui/views/charts)
+qs_module(gui/tabs/debug/incidents USES engine/trace/command engine/analysis/* common/strings common
+          backend/recording_files backend/server_logs model/* gui/ui/* gui/views/charts)
 qs_module(gui/tabs/debug/programs USES engine/base engine/zookeeper/codec engine/trace/* engine/analysis
           engine/analysis/incidents common/strings model/* gui/ui/* gui/views/common gui/views/faults
           gui/views/znodes/browser gui/tabs/debug/incidents)

@@ -83,10 +83,10 @@ qs_module(client/recipes USES base zookeeper/tree trace/command trace/record cli
 
 qs_module(analysis USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording invariants
           client/recipes)
-qs_module(analysis/history USES base zookeeper/tree zookeeper/codec trace/command trace/record trace/recording analysis)
+qs_module(analysis/history USES base zookeeper/tree zookeeper/codec trace/record trace/recording analysis)
 qs_module(analysis/incidents USES base zookeeper/codec trace/command trace/record trace/stream trace/recording analysis
           analysis/history)
-qs_module(analysis/logs USES base trace/record trace/recording analysis/history analysis/incidents
+qs_module(analysis/logs USES base trace/record trace/recording analysis analysis/incidents
           LINKS nlohmann_json::nlohmann_json)
 
 qs_module(protocols/common USES base zookeeper/codec trace/record trace/stream)

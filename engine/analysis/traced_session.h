@@ -90,8 +90,8 @@ struct TracedSession {
     VirtualTime endedAt = VirtualTime::never();
     Zxid closeZxid = {};               ///< The closeSession transaction.
     std::uint64_t expiryCauseSeq = 0;  ///< The record that made the leader expire it, or 0.
-    std::vector<std::string> ephemerals =
-        {};  ///< The znodes that were deleted with it. Set only while it is justEnded().
+    /// The znodes that were deleted with it. Set only while it is justEnded().
+    std::vector<std::string> ephemerals = {};
     /// When a server told the client that the session had expired. It can do so only when the client reconnects.
     VirtualTime notifiedAt = VirtualTime::never();
     /// When a new session took the name of this expired one, and whether another process had opened it.

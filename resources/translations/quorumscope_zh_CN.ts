@@ -6880,7 +6880,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader、site:NAME 或 all
         <translation>锁转给 %1 时，它已经断开了连接。</translation>
     </message>
     <message>
-        <source>The records show no time in which both %1 and %2 could take themselves for the holder.</source>
+        <source>The records show no time in which both %1 and %2 could believe that they held it.</source>
         <translation>记录中没有 %1 和 %2 同时可能自认为是持有者的时段。</translation>
     </message>
     <message>

@@ -97,7 +97,7 @@ QString DisruptionText::overlap() const {
     const std::optional<Period> both = m_disruption.overlap();
     if (!m_main.wasKnownToClient) return tr("%1 had already disconnected when the lock passed to it.").arg(m_client);
     if (!both)
-        return tr("The records show no time in which both %1 and %2 could take themselves for the holder.")
+        return tr("The records show no time in which both %1 and %2 could believe that they held it.")
             .arg(m_client, successor);
 
     const QString start = exactTime(both->start);

@@ -96,7 +96,11 @@ QString TxnText::summarize(const tree::TxnBody& body) {
     const auto change = changeOf(body);
     if (!change) return abbreviated(describeBriefly(body));
     const auto text = previewOf(change->data);
-    return text ? elidedPath(change->path) + u'=' + *text : elidedPath(change->path);
+
+    // The views shorten the path further, and keep what tells it from its neighbors.
+    constexpr qsizetype MaxPathLength = 200;
+    const QString path = abbreviated(toQString(change->path), MaxPathLength);
+    return text ? path + u'=' + *text : path;
 }
 
 QString TxnText::describeData(const tree::Data& data) {

@@ -14,7 +14,7 @@ namespace {
 using Role = Holding::Role;
 
 /// A client that gives something up after this long has not merely taken its turn.
-constexpr VirtualTime MinTenure = VirtualTime::ofMs(10'000);
+constexpr VirtualTime LongHoldTime = VirtualTime::ofMs(10'000);
 /// Events of one session within this time belong together. So does the next holder of what the session has lost.
 constexpr VirtualTime MaxEpisodePause = VirtualTime::ofMs(30'000);
 /// A client that has waited for a lease gets it within this time after one is free.
@@ -76,7 +76,7 @@ bool isHeld(const Claim& claim) {
 }
 
 bool isLong(const Holding& holding) {
-    return holding.lostAt - holding.since >= MinTenure;
+    return holding.lostAt - holding.since >= LongHoldTime;
 }
 
 /// Whether a holding that its client has lost makes an episode more than routine. An expiry is a symptom anyway.
@@ -233,7 +233,7 @@ void HolderMonitor::onLost(const Claim& claim, VirtualTime now) {
     const bool isAfterTrouble = known && known->isNotable;
     if (claim.end == Claim::End::Released) {
         // A client often resigns because it was disconnected. It would have released a busy lock anyway.
-        const bool wasLongHeld = now - std::min(claim.acquiredAt, now) >= MinTenure;
+        const bool wasLongHeld = now - std::min(claim.acquiredAt, now) >= LongHoldTime;
         const bool wasAffected = isAfterTrouble && claim.createdAt <= known->symptom.start;
         const bool isLeadership = roleOf(claim) == Role::Leadership;
         if (isAfterTrouble ? !wasAffected || !(isLeadership || wasLongHeld) : !isLeadership) return;
@@ -289,7 +289,7 @@ void HolderMonitor::onAcquired(const Claim& claim, VirtualTime now) {
         touch(episode, now);
     });
 
-    // A client that takes turns with others starts afresh each time.
+    // A client that leads often starts afresh each time.
     const Episode* own = findValue(m_episodes, claim.session);
     const bool isRoutine = own && !own->isNotable && !m_touched.contains(claim.session);
     if (isRoutine && roleOf(claim) == Role::Leadership) m_episodes.erase(claim.session);

@@ -2,6 +2,7 @@
 
 #include <QAbstractItemView>
 #include <QFontMetricsF>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "app/gui/ui/style/fonts.h"
@@ -18,11 +19,18 @@ constexpr qsizetype DifferenceLength = 8;
 /// Returns the characters at the `differences` and at both ends, with an ellipsis for each part in between.
 QString excerptOf(const QString& text, const QList<qsizetype>& differences, qsizetype context) {
     const qsizetype length = std::min(context + 1, DifferenceLength);
+
+    // The beginning does not end in a few letters of a word.
+    qsizetype head = context / 2;
+    while (head > 0 && text[head].isLetter() && text[head - 1].isLetter())
+        --head;
+    if (context / 2 - head >= DifferenceLength) head = context / 2;
+
     const auto isKept = [&](qsizetype at) {
         const auto isNear = [&](qsizetype difference) {
             return at >= difference - length / 4 && at < difference + length;
         };
-        return at < context / 2 || at >= text.size() - context / 2 || std::ranges::any_of(differences, isNear);
+        return at < head || at >= text.size() - context / 2 || std::ranges::any_of(differences, isNear);
     };
 
     QString out;
@@ -66,6 +74,11 @@ bool canStandFor(const QString& elided, const QString& text) {
 QString elideAmong(const QString& text, const QStringList& others, const QFont& font, qreal width,
                    Qt::TextElideMode mode) {
     QString out = elideCell(text, font, width, mode);
+
+    // Plain words are better left out than cut.
+    static const QRegularExpression nameOrPath(QStringLiteral(R"([/\d]|\S{20})"));
+    if (!text.contains(nameOrPath)) return out;
+
     QList<qsizetype> differences;
     while (out != text && differences.size() < MaxDifferences) {
         const auto firstDifference = [&text](const QString& other) {

@@ -50,6 +50,12 @@ QColor colorOf(SequencePhase phase, const Theme& theme) {
     return theme.mutedText;
 }
 
+/// Returns the first path in the label of an arrow, or an empty string.
+QString pathIn(const SequenceRowContent& content) {
+    static const QRegularExpression path(QStringLiteral("/[^ =]+"));
+    return content.name.isEmpty() ? QString() : path.match(content.detail).captured();
+}
+
 }  // namespace
 
 SequenceGeometry::SequenceGeometry(Protocol protocol, NodeSet nodes, QSize viewport, std::size_t firstVisibleRow)
@@ -115,7 +121,7 @@ void SequencePainter::paint(const QRect& area) {
     }
 
     for (std::size_t row = m_geometry.firstRow; row < last; ++row)
-        m_visiblePaths << m_text.contentOf(rows[row]).path;
+        m_visiblePaths << pathIn(m_text.contentOf(rows[row]));
 
     for (std::size_t row = m_geometry.firstRow; row < last; ++row) {
         const QRectF rect = m_geometry.rowRect(row);
@@ -187,9 +193,9 @@ void SequencePainter::paintRow(const SequenceRow& row, const QRectF& rect) {
 
     constexpr int MaxPathWidth = 220;
     SequenceRowContent content = m_text.contentOf(row);
-    if (!content.path.isEmpty())
-        content.detail.replace(content.path, ui::elideAmong(content.path, m_visiblePaths, m_font,
-                                                            ui::scaled(MaxPathWidth), Qt::ElideMiddle));
+    if (const QString path = pathIn(content); !path.isEmpty())
+        content.detail.replace(path,
+                               ui::elideAmong(path, m_visiblePaths, m_font, ui::scaled(MaxPathWidth), Qt::ElideMiddle));
     if (!content.name.isEmpty()) return paintArrow(content, rect);
 
     QRectF box(m_geometry.left + 0.5, rect.top() + 2.5, m_geometry.right - m_geometry.left - 4, rect.height() - 5);

@@ -108,15 +108,13 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
         const QString path = trace::hasOperations(call->opcode) ? QString() : pathOf(call->path);
         return {.to = record.node,
                 .name = toQString(trace::opcodeName(call->opcode)),
-                .detail = tr("%1 from %2").arg(path, nameOf(call->session)).trimmed(),
-                .path = path};
+                .detail = tr("%1 from %2").arg(path, nameOf(call->session)).trimmed()};
     }
 
     if (const auto* fired = trace::as<trace::WatchFired>(record))
         return {.from = record.node,
                 .name = toQString(fired->type),
-                .detail = tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session)),
-                .path = pathOf(fired->path)};
+                .detail = tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
 
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);

@@ -19,7 +19,6 @@ struct SequenceRowContent {
     QString detail;     ///< The rest of the label, such as "1:4 /config=v2".
     MessagePurpose purpose = MessagePurpose::Request;
     Delivery delivery = Delivery::Delivered;
-    QString path = {};  ///< The path in `detail`, which a diagram may shorten.
 };
 
 struct PhaseText {

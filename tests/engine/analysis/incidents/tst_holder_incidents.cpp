@@ -11,17 +11,17 @@ using namespace qs::analysis;
 
 namespace {
 
-/// The clients "first" and "second" stand in a queue at /app/x, and "first" has held it for a while.
+/// The clients "first" and "second" are in a queue at /app/x, and "first" has held it for a while.
 struct Queue : test::DiagnosedEnsemble {
     std::string held;  ///< The znode of "first".
 
-    Queue(Protocol protocol, const std::string& prefix, std::uint64_t seed = 1, test::Time tenure = 15s)
+    Queue(Protocol protocol, const std::string& prefix, std::uint64_t seed = 1, test::Time holdTime = 15s)
         : DiagnosedEnsemble({.protocol = protocol, .seed = seed}), held("/app/x/" + prefix + "0000000000") {
         executeEach({"client first at all", "client second at all", "client first: create /app",
                      "client first: create /app/x", "client first: create -e -s /app/x/" + prefix,
                      "client second: create -e -s /app/x/" + prefix, "client second: get -w " + held},
                     300ms);
-        pass(tenure);
+        pass(holdTime);
     }
 };
 
