@@ -32,8 +32,8 @@ public:
     using Sessions = std::map<SessionId, TracedSession>;
 
     explicit ClientDirectory(Retention retention = Retention::Present) : m_retention(retention) {}
-    ClientDirectory(ClientDirectory&&) = default;
-    ClientDirectory& operator=(ClientDirectory&&) = default;
+    ClientDirectory(ClientDirectory&&) noexcept = default;
+    ClientDirectory& operator=(ClientDirectory&&) noexcept = default;
 
     void apply(const trace::Record& record, TableView tables);
     /// Applies the records that the checkpoint retains, and then calls finishRestore().

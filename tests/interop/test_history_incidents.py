@@ -130,7 +130,7 @@ class Incidents(HistoryQueries, ClusterCase):
         self.assertEqual(effect["pid"], os.getpid())
         self.assertEqual({each["session"] for each in self.listed("sessions", "--pid", os.getpid())},
                          {hex(zk.client_id[0]) for zk in leaked})
-        self.assertIn("(PID %d): 55 open" % os.getpid(), self.history("sessions").stdout)
+        self.assertIn("(A, PID %d): 55 open" % os.getpid(), self.history("sessions").stdout)
 
     def test_reads_are_recorded_on_request(self):
         zk = self.connect(self.create())

@@ -122,7 +122,7 @@ class Locks(Case):
         self.assertEqual(select.select([second.stdout], [], [], 0)[0], [])
         print(file=first.stdin, flush=True)
         self.assertEqual(second.stdout.readline(), "acquired\n")
-        require(lambda: "holds /mutex" in self.window.read()["programLanes"][2], "the lane of C shows the lock")
+        self.window.shows("programLanes", "waits for /mutex; holds /mutex")
 
     def test_kazoo_semaphore(self):
         semaphores = [self.client().Semaphore("/pool", name, max_leases=2) for name in ("a", "b", "c")]

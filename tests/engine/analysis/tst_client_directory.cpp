@@ -58,6 +58,7 @@ std::clock_t timeForWatches(std::uint32_t connections) {
     for (std::uint32_t i = 1; i <= connections; ++i)
         trace.open(ConnectionId{i});
     std::vector<trace::WatchSet> watches;
+    watches.reserve(20'000);
     for (std::uint32_t i = 0; i < 20'000; ++i)
         watches.push_back(
             {ConnectionId{1 + i % connections}, Session, WatchKind::DataWatch, trace.newText("/" + std::to_string(i))});

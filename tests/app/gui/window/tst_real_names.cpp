@@ -7,6 +7,7 @@
 #include "app/common/strings/to_qstring.h"
 #include "app/gui/ui/style/distinct_text.h"
 #include "app/gui/views/znodes/browser/znode_panel.h"
+#include "engine/base/format.h"
 #include "tests/support/debug_pages.h"
 #include "tests/support/external_programs.h"
 #include "tests/support/failure_pictures.h"
@@ -78,13 +79,13 @@ private:
         const std::string job = "a3f1c9e07b5d42e8b6a1d0c4f7e9b2";
         for (const std::string& part :
              {"dispatcher"s, "resource_manager"s, "rest_server"s, "job-" + job + "58", "job-" + job + "59"}) {
-            create(leader, root + "/leader/" + part + "/connection_info", Programs::Ephemeral, 190);
-            watch(worker, root + "/leader/" + part + "/connection_info");
+            create(leader, fmt::format("{}/leader/{}/connection_info", root, part), Programs::Ephemeral, 190);
+            watch(worker, fmt::format("{}/leader/{}/connection_info", root, part));
         }
         for (const char* number : {"58", "59"})
             for (const char* checkpoint : {"0000000000000000117", "0000000000000000118"})
-                create(leader, root + "/jobs/" + job + number + "/checkpoints/" + checkpoint, Programs::Persistent,
-                       520);
+                create(leader, fmt::format("{}/jobs/{}{}/checkpoints/{}", root, job, number, checkpoint),
+                       Programs::Persistent, 520);
         parents.append_range(std::array{root + "/leader/latch", root + "/jobs"});
     }
 

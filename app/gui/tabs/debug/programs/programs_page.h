@@ -2,6 +2,7 @@
 // requests, the znodes or the watches.
 #pragma once
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
 #include "app/gui/tabs/debug/incidents/history_summary.h"

@@ -199,7 +199,9 @@ void RequestView::connectTable() {
         if (m_autoScroll) bar.setValue(maximum);
     });
 
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& row) {
+    // The first row becomes current when the table gets the focus, but is not selected by that.
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        const QModelIndex row = m_table->selectionModel()->selectedIndexes().value(0);
         m_explain->setEnabled(currentSubject().has_value());
         if (!row.isValid() || m_refreshing) return;
 
