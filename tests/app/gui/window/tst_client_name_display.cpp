@@ -190,6 +190,7 @@ private slots:
         app.join(1, "python3", "worker-a");
         app.join(3, "java", "worker-b");
         app.execute("delay client python3 10ms");
+        app.viewState.selectClient("python3");
         const TextsByLocation first = app.texts();
         checkNames(first, u"python3"_s, u"worker-"_s);
         QVERIFY(first.at(u"lock"_s).join(u'\n').contains(u"data \"worker-a\""_s));
