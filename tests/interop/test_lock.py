@@ -22,6 +22,7 @@ zk.Lock("/jobs/lock", sys.argv[2]).acquire()
 sys.stdin.read()
 """
 PASSWORD = "open-sesame"
+OWN = "A · " + OWN_NAME  # This process is the first one to connect.
 
 
 class Lock(unittest.TestCase):
@@ -65,14 +66,14 @@ class Lock(unittest.TestCase):
         sim = Headless(arguments=["--recording", self.trace])
         sim.serving()
         self.assertEqual(self.queue(sim, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
-                         [f'{OWN_NAME} holds; data "ada"', f'{OWN_NAME}-2 waits, watches {OWN_NAME}; data "bob"',
-                          f'{OWN_NAME}-3 waits, watches {OWN_NAME}-2; data "cem"'])
+                         [f'{OWN} holds; data "ada"', f'{OWN}-2 waits, watches {OWN}; data "bob"',
+                          f'{OWN}-3 waits, watches {OWN}-2; data "cem"'])
 
     def test_recognizes_kazoo_lock_in_local_cluster(self):
         local = Headless(arguments=["--recording", self.trace], backend="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
-                         [f'{OWN_NAME} holds; data "ada"', f'{OWN_NAME}-2 waits, watches {OWN_NAME}; data "bob"'])
+                         [f'{OWN} holds; data "ada"', f'{OWN}-2 waits, watches {OWN}; data "bob"'])
 
     def restart_in_another_order(self, ensemble):
         script = os.path.join(self.folder, "worker.py")
@@ -111,9 +112,9 @@ class Lock(unittest.TestCase):
         require(lambda: ensemble.watched("/jobs/lock") == 2, "every waiter has set a watch")
         stop(zk)
         ensemble.quit_cleanly()
-        self.assertEqual(self.lock_state(), ['worker.py-3 holds; data "c"',
-                                             'worker.py-2 waits, watches worker.py-3; data "b"',
-                                          'ann waits, watches worker.py-2; data "a"'])
+        self.assertEqual(self.lock_state(), ['D · worker.py-3 holds; data "c"',
+                                             'E · worker.py-2 waits, watches D · worker.py-3; data "b"',
+                                             'F · ann waits, watches E · worker.py-2; data "a"'])
         self.assertNotIn(PASSWORD, "".join(ensemble.log))
         self.assertEqual(subprocess.run(["grep", "-r", PASSWORD, self.folder], check=False).returncode, 1)
 
@@ -127,8 +128,8 @@ class Lock(unittest.TestCase):
         sim = Headless(arguments=["--recording", self.trace])
         sim.serving()
         self.assertEqual(self.queue(sim, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
-                         [f'{OWN_NAME} holds; data "ada"', f'{OWN_NAME}-2 holds; data "bob"',
-                          f'{OWN_NAME}-3 waits, watches {OWN_NAME}-2; data "cem"'])
+                         [f'{OWN} holds; data "ada"', f'{OWN}-2 holds; data "bob"',
+                          f'{OWN}-3 waits, watches {OWN}-2; data "cem"'])
 
 
 if __name__ == "__main__":
