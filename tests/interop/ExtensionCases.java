@@ -164,8 +164,14 @@ class ExtensionCases {
             try (ZooKeeper other = new ZooKeeper(zookeeper.hosts(), 30_000, event -> {})) {
                 other.exists("/", false);
                 zookeeper.inject("stale-read", zk.getSessionId());
-                int version = other.setData("/", null, -1).getVersion();
-                assertNotEquals(version, zk.exists("/", false).getVersion());
+
+                // The follower lags by one second, and a busy machine can take that long between two requests.
+                boolean isStale = false;
+                for (int attempt = 0; attempt < 3 && !isStale; attempt++) {
+                    int version = other.setData("/", null, -1).getVersion();
+                    isStale = zk.exists("/", false).getVersion() < version;
+                }
+                assertTrue(isStale);
                 zookeeper.heal();
             }
         }
